@@ -1,7 +1,5 @@
 """Read and check a committees file, and set up the committees that it lists, for `quorate adopt` and the demo."""
 
-from __future__ import annotations
-
 import io
 import re
 import sys

@@ -1,7 +1,5 @@
 """The supported Python API: load terms, decide, run cases and start the app. See `docs/contributing/python-api.md`."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from pathlib import Path

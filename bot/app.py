@@ -1,7 +1,5 @@
 """Starts and stops Quorate: the store, the Bolt app, the web server, outbox delivery and the scheduler."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import gc

@@ -4,8 +4,6 @@ Anything that goes through `tx.derive_once` is worked out once for all the messa
 depend on the reader.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import defaultdict
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Canonical JSON (a subset of RFC 8785), so that everyone computes the same hash for a document."""
 
-from __future__ import annotations
-
 import unicodedata
 from collections.abc import Mapping
 from collections.abc import Set as AbstractSet

@@ -5,8 +5,6 @@ from being sent again, and its times, from which services learn who was told and
 the file can be recalled.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Awaitable, Callable
 from datetime import datetime, timedelta

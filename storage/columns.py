@@ -1,7 +1,5 @@
 """Column types for timestamps, enums and small JSON documents that behave the same on SQLite and PostgreSQL."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Mapping
 from datetime import UTC, datetime

@@ -1,7 +1,5 @@
 """Copies a SQLite database into an empty PostgreSQL database, in one transaction that is checked before it commits."""
 
-from __future__ import annotations
-
 import hashlib
 import sqlite3
 import time

@@ -1,7 +1,5 @@
 """OAuth installations and states. The app reads and writes them directly, outside any user's transaction."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Sequence
 from datetime import datetime
 from typing import Any, Protocol

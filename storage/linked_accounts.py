@@ -1,7 +1,5 @@
 """A short-lived cache of each workspace's linked Slack accounts, so that a vote needs no extra read."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Awaitable, Callable, Mapping
 from typing import Any

@@ -6,8 +6,6 @@ has several parts and other code looks the message up, both sides call the same 
 Keys are stored for good, so these formats must not change: an earlier message would read as never sent.
 """
 
-from __future__ import annotations
-
 from datetime import datetime
 from enum import StrEnum
 

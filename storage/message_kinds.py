@@ -3,8 +3,6 @@
 Storage, services and views all ask here how to treat a kind. Its view is the function that `@renders` it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import cache
 

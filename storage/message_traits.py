@@ -4,8 +4,6 @@ Each trait is opt-in. A kind without any follows its subject, is treated as priv
 committee, and is emailed only as a note that something waits.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from enum import Enum, StrEnum, auto

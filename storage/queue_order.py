@@ -1,7 +1,5 @@
 """Puts a card ahead of the messages that link to it, in the queue from which they are sent."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from datetime import datetime, timedelta
 from typing import Any

@@ -1,7 +1,5 @@
 """Tracks who acted recently, so that delivery can update their messages first."""
 
-from __future__ import annotations
-
 import time
 
 MAX_TRACKED = 1000

@@ -1,7 +1,5 @@
 """Read-only access to a database of any revision, so that a restore can compare it with a backup."""
 
-from __future__ import annotations
-
 import sqlite3
 from collections.abc import Iterator, Sequence
 from contextlib import closing, contextmanager

@@ -1,7 +1,5 @@
 """The entry point to storage: runs services in transactions and gives delivery access to the outbox."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import time

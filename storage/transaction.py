@@ -1,7 +1,5 @@
 """The `Transaction` that services receive: all queries for one tenant, plus the outbox."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, replace

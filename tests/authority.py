@@ -1,7 +1,5 @@
 """Generate the manual's permission, visibility and message tables. Run `python -m tests.authority`."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from textwrap import fill
 

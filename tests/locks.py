@@ -1,7 +1,5 @@
 """Check that the lock files match what `make lock` would write. List stale files and exit with status 1."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 import sys

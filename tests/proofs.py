@@ -4,8 +4,6 @@ A full proof takes hours, so it runs in parts. Finished parts are recorded in `.
 resume. `python -m tests.proofs` prints the totals.
 """
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """`quorate adopt`: set up committees, with their terms, members and earlier records, from a YAML file."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import shlex

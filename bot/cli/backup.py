@@ -1,7 +1,5 @@
 """`quorate backup`: make a self-contained copy of the database while Quorate is running, and delete old copies."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re

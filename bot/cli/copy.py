@@ -1,7 +1,5 @@
 """`quorate copy`: move a SQLite database to PostgreSQL, and verify the copy before it is committed."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
 from pathlib import Path

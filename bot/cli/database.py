@@ -1,7 +1,5 @@
 """How a command opens the database and finds the committee that it was given."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Collection
 from contextlib import asynccontextmanager

@@ -1,7 +1,5 @@
 """`quorate file` and `quorate letterhead`: save a committee's documents, and set or remove its letterhead."""
 
-from __future__ import annotations
-
 import io
 from dataclasses import dataclass, replace
 from datetime import date

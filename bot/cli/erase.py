@@ -1,7 +1,5 @@
 """`quorate erase`: erase text, or the data of a person who has left, from a committee's record."""
 
-from __future__ import annotations
-
 import signal
 from collections.abc import Callable
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Explain one case in words: its facts, its outcome, and the counts, clauses and readings behind it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path

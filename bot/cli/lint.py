@@ -1,7 +1,5 @@
 """`quorate lint`: report mistakes and surprises in a terms file, each with its line, why it matters and a fix."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

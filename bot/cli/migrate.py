@@ -1,7 +1,5 @@
 """`quorate migrate`: upgrade the tables, and then the data in them."""
 
-from __future__ import annotations
-
 import asyncio
 import sqlite3
 from contextlib import closing, suppress

@@ -1,7 +1,5 @@
 """`quorate new-terms`: interview the secretary, then write a terms file and a file of cases for it."""
 
-from __future__ import annotations
-
 import asyncio
 import hashlib
 from collections.abc import Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """The answers to `quorate new-terms`: given in advance as flags or in a file, or asked for in a terminal."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """What commands share before they open the database. This module is imported for `--help`, so it must stay light."""
 
-from __future__ import annotations
-
 import argparse
 import os
 import shutil

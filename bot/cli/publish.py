@@ -1,7 +1,5 @@
 """`quorate publish`: write a committee's public pages as a static site, which is swapped in only when whole."""
 
-from __future__ import annotations
-
 import asyncio
 import hashlib
 import os

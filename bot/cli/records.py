@@ -1,7 +1,5 @@
 """`quorate explain`, `verify` and `export`: explain a decision, check the audit log, and export the record."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path

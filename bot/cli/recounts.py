@@ -1,7 +1,5 @@
 """`quorate replay` and `quorate whatif`: recount decisions under draft terms or with other votes. Both only read."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path

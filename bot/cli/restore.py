@@ -1,7 +1,5 @@
 """`quorate restore`: put a backup into use, keep protections in force, hold committees and say what was lost."""
 
-from __future__ import annotations
-
 import asyncio
 import fcntl
 import os

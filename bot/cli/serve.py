@@ -1,7 +1,5 @@
 """`quorate serve` and `quorate demo`, which run until they receive a signal."""
 
-from __future__ import annotations
-
 import argparse
 import asyncio
 import contextlib

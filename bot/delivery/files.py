@@ -1,7 +1,5 @@
 """Writes a document to a file in one language, and records its issue. An unchanged document gives the same file."""
 
-from __future__ import annotations
-
 import asyncio
 import hashlib
 from collections.abc import Callable, Collection

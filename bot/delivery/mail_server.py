@@ -3,8 +3,6 @@
 An OAuth token needs only one POST and a cache. MSAL serves only Microsoft, and Authlib would add an HTTP client.
 """
 
-from __future__ import annotations
-
 import asyncio
 import re
 import time

@@ -1,7 +1,5 @@
 """Email minutes and private messages to people outside Slack. Each is recorded once the mail server accepts it."""
 
-from __future__ import annotations
-
 from collections import deque
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta

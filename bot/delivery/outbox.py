@@ -5,8 +5,6 @@ A redraw is an edit or nothing. It is rendered after every new message, and skip
 permissions.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace

@@ -5,8 +5,6 @@ Slack refuses one, only edits pause. So show nothing that changes with each item
 member has.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import defaultdict
 from collections.abc import Callable, Sequence

@@ -3,8 +3,6 @@
 tenacity is not used, because retries are stored in the outbox.
 """
 
-from __future__ import annotations
-
 import asyncio
 import random
 import secrets

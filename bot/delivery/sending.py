@@ -4,8 +4,6 @@ The link to a card is added here, because only the outbox knows where the card i
 that is being sent. Posting a card marks the messages that link to it, so any that were sent first catch up.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import time

@@ -3,8 +3,6 @@
 The SDK's own retries are off, because they can post a message twice.
 """
 
-from __future__ import annotations
-
 import errno
 import socket
 import sqlite3

@@ -4,8 +4,6 @@ A transfer times out on silence, not on its length. A slow upload keeps renewing
 not count against the limit on messages being sent at once.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator, Mapping
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """The demo: the bot running in the Slack simulator, with three sample committees and an open vote."""
 
-from __future__ import annotations
-
 import asyncio
 import tempfile
 from contextlib import AsyncExitStack

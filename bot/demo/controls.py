@@ -1,7 +1,5 @@
 """HTTP endpoints that move the demo's clock and inject faults. A live installation does not have them."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable
 from contextlib import suppress

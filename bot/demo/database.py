@@ -3,8 +3,6 @@
 Running every migration takes a third as long as those imports, so on two cores this removes it from the wait.
 """
 
-from __future__ import annotations
-
 import gc
 import os
 import shutil

@@ -1,7 +1,5 @@
 """Act for the demo's sample people through the real services, and play their past on a clock that is set back."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """The demo's mailbox, which keeps emails in memory and shows them on a page. A live installation does not have it."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field
 from email import message_from_bytes, policy

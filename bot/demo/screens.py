@@ -3,8 +3,6 @@
 `quorate doctor --live` runs this in a process of its own, without any of the installation's settings.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import sys

@@ -1,7 +1,5 @@
 """The bot's side of the demo's tours: it plays the other people, and reads what has been recorded."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field

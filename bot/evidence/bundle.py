@@ -1,7 +1,5 @@
 """Writes one committee's audit bundle: its log, the data that the log commits to, and the verifier."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping

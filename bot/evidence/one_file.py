@@ -1,7 +1,5 @@
 """Joins the parts of the verifier into one file, which an auditor can read through and run anywhere."""
 
-from __future__ import annotations
-
 import ast
 from functools import cache
 from pathlib import Path

@@ -3,8 +3,6 @@
 It never falls back to the screens' catalogue, so rewording a screen can't change a file.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import lru_cache

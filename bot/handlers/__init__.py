@@ -6,8 +6,6 @@ there, so that a search for it finds its handler. This file merges those tables,
 Bolt.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from bot.handlers.bodies import approval, budgets, channels, earlier, members, records, restored, rules, setup

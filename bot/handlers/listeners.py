@@ -4,8 +4,6 @@ Authorization never calls Slack. Bolt's default answers 200 if that call fails, 
 storing it.
 """
 
-from __future__ import annotations
-
 import logging
 import re
 from collections.abc import Awaitable, Callable, Mapping

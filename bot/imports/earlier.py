@@ -3,8 +3,6 @@
 Confidential rows are kept out, because an imported record cannot be marked as confidential.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Recognise the sheets, columns, units and statuses of a workbook of earlier records, and collect its questions."""
 
-from __future__ import annotations
-
 import hashlib
 import re
 import unicodedata

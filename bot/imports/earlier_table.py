@@ -1,7 +1,5 @@
 """Find the table in a sheet of earlier records, and settle what its cells mean: units, merges and dates."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Separate each person's name from the words about their role, in a list that was typed or copied from a page."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """Choose the sheet that lists the members, and tell whether each has left, is a deputy or attends without a vote."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence

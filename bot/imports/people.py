@@ -1,7 +1,5 @@
 """Find the columns of a list of people, by heading or by content, and parse their names and email addresses."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field

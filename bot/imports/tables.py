@@ -4,8 +4,6 @@ The standard library's CSV sniffer failed or chose the wrong separator in four o
 first, reads 2027-04-03 as 4 March. So neither is used.
 """
 
-from __future__ import annotations
-
 import csv
 import io
 import re

@@ -7,8 +7,6 @@ delays no deadline. A committee is checked only if something may be due or its a
 cost almost nothing.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import secrets

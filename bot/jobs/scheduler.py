@@ -4,8 +4,6 @@ The schedule is kept in memory and only wakes a job. The database says what is d
 restart loses nothing, and several processes can run the same jobs.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Supply each workspace's bot token: store it encrypted, cache it, renew it in time and delete it on uninstall."""
 
-from __future__ import annotations
-
 import asyncio
 import base64
 import hashlib

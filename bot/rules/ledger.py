@@ -4,8 +4,6 @@ A commitment counts the larger of two sums: the cost of the decision in force, a
 spending that was allowed to start is stopped or reduced, all of it counts as spent until someone says how much was.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta

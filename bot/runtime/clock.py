@@ -1,7 +1,5 @@
 """The single source of the current time, so that the demo can move it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta

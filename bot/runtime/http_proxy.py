@@ -5,8 +5,6 @@ The Slack SDK reads HTTPS_PROXY but ignores NO_PROXY, and aiohttp reads neither,
 aiohttp's option to read the environment stays off, because it would also read .netrc.
 """
 
-from __future__ import annotations
-
 import os
 from ipaddress import ip_address
 from urllib.parse import urlsplit

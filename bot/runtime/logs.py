@@ -1,7 +1,5 @@
 """Logging set-up. Log lines are structured, and contain no names, titles, votes or secrets."""
 
-from __future__ import annotations
-
 import contextlib
 import logging
 import re

@@ -1,7 +1,5 @@
 """The manifest from which an administrator creates the Slack app, for Socket Mode or HTTP."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

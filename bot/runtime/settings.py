@@ -5,8 +5,6 @@ Errors name each invalid setting and never show a secret.
 The values are gathered here, because none of pydantic-settings' sources reads `NAME_FILE`.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import socket

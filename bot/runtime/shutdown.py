@@ -1,7 +1,5 @@
 """Ends a command cleanly: on a signal, within a deadline, and even if its output cannot be written."""
 
-from __future__ import annotations
-
 import asyncio
 import codecs
 import io

@@ -7,8 +7,6 @@ The periodic check covers what time alone changes. Only results follow during th
 parts yourself only if no event implies it, or the rest of the act needs its result.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from datetime import timedelta
 

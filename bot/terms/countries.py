@@ -1,7 +1,5 @@
 """Look up a country's public holidays, its time zones, and whether it writes the day or the month first."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Collection, Iterable, Iterator

@@ -1,7 +1,5 @@
 """Load terms of reference, shipped or from a file, and report each problem with its line number."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from importlib import resources
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Recognise the supplied models as they were released, to tell an earlier model from a committee's edited copy."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Mapping

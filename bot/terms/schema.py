@@ -1,7 +1,5 @@
 """Generate the JSON Schema for terms of reference, which editors use for completion and validation."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from typing import Any

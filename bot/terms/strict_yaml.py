@@ -3,8 +3,6 @@
 With `yaml.safe_load`, clause 3.10 would become 3.1, NO would become false, and a repeated key would be accepted.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import unicodedata

@@ -1,7 +1,5 @@
 """Work out which answers to an earlier release's ten questions produced the terms of a draft or a committee."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 A language is not parsed as one Fluent resource, because for English that takes 0.85 s at each start.
 """
 
-from __future__ import annotations
-
 import re
 import sys
 from collections.abc import Iterator, Mapping

@@ -1,7 +1,5 @@
 """Format catalogue messages, money, dates, times, lists, shares and problems with terms in one language."""
 
-from __future__ import annotations
-
 import datetime as dt
 import re
 from collections.abc import Iterable, Mapping

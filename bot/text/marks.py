@@ -1,7 +1,5 @@
 """Remove misleading characters from user text, and mark people, emphasis and links in a way users can't imitate."""
 
-from __future__ import annotations
-
 import html
 import re
 import unicodedata

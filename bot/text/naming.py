@@ -1,7 +1,5 @@
 """Turn the facts of a finding (IDs, shares, dates) into the names and forms that people read."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Mapping

@@ -4,8 +4,6 @@ A finding carries the nearest clause, which is not always its reason. A code tha
 plain fact or one of Quorate's own checks, and its refusal cites nothing.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from enum import StrEnum

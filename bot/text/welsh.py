@@ -1,7 +1,5 @@
 """Welsh grammar for adjacent words: the article, "a" or "ac", mutations, and the case of day names."""
 
-from __future__ import annotations
-
 import re
 
 WELSH = "cy"

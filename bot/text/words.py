@@ -1,7 +1,5 @@
 """Put findings, refusals and outcomes into words, in one language."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Mapping
 from functools import lru_cache

@@ -4,8 +4,6 @@ A draft that awaits approval must stay as it was sent. Its step stays pending, a
 it.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Mapping
 from dataclasses import replace

@@ -4,8 +4,6 @@ A pasted list could give a vote on a guess, an unrelated committee could appoint
 from confidential business could stay public. Each may also be what the committee meant, so nothing is changed.
 """
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING, Any
 from zoneinfo import ZoneInfo

@@ -5,8 +5,6 @@
 others wait for the server, because `migrate` also runs on a backup that has not been put on hold yet.
 """
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass

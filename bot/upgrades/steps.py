@@ -1,7 +1,5 @@
 """The small upgrade steps, and the transaction that records a step as done."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from functools import partial

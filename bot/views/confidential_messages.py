@@ -5,8 +5,6 @@ again for its reader, so a view needs no care, except over its `text`. A message
 `bot.services.briefs.messages`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

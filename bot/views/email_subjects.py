@@ -1,7 +1,5 @@
 """Shortens an email's subject for a reader who gets two languages. The first lines of the body give it in full."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from zoneinfo import ZoneInfo

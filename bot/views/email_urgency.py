@@ -1,7 +1,5 @@
 """Says how soon an email about a confidential decision needs attention, without saying what it asks."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from bot.rules.facts.findings import Waiting

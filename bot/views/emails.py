@@ -4,8 +4,6 @@ Mailboxes are shared, forwarded and archived, so an email says less than a notif
 anything confidential, or the words of an interest or a view. Those are on the reader's page.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace

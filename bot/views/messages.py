@@ -1,7 +1,5 @@
 """Render an outbox message with the view that is registered for its kind."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from importlib import import_module
 from pkgutil import iter_modules

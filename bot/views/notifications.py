@@ -5,8 +5,6 @@ have, and falls back to the message's `text` if there are none. So a message is 
 to have no private words. Confidential words are in no part of a message: see `confidential_messages`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from html import unescape

@@ -4,8 +4,6 @@ Label values are bounded. A value that does not look like a clause or a code, or
 values, is counted as "other".
 """
 
-from __future__ import annotations
-
 import asyncio
 import math
 import re

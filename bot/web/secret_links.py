@@ -1,7 +1,5 @@
 """The endpoints for calendar feeds and file downloads. Any URL but a valid secret one gets the same 404."""
 
-from __future__ import annotations
-
 import hashlib
 import re
 from datetime import datetime, timedelta

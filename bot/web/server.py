@@ -1,7 +1,5 @@
 """The aiohttp server, its health checks, and the middleware that logs its faults."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import secrets

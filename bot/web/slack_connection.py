@@ -1,7 +1,5 @@
 """Builds the Slack client: for one workspace with a token from the settings, or for many through OAuth."""
 
-from __future__ import annotations
-
 import asyncio
 from dataclasses import dataclass, field
 from typing import Any

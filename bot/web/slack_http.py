@@ -4,8 +4,6 @@ Bolt's own verification runs after it has parsed the body, so the check is made 
 refused and not logged.
 """
 
-from __future__ import annotations
-
 import asyncio
 import hashlib
 import re

@@ -4,8 +4,6 @@ Bolt's Socket Mode handler is not used. It closes a connection that Slack may st
 handshake, and does not handle Slack's limit on a frame.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import logging

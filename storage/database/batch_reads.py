@@ -5,8 +5,6 @@ decisions or meetings it will read (`together`). The first query about one of th
 them, and the rest are answered from a cache. A read transaction sees one snapshot, so the cache cannot go stale.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable
 from dataclasses import dataclass

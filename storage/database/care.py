@@ -1,7 +1,5 @@
 """Database checks for `quorate doctor`: whether the schema is current, and whether commits could be lost."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path

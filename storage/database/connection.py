@@ -3,8 +3,6 @@
 Measured on the path of a vote, this costs a quarter as much as executing through a SQLAlchemy connection.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from contextlib import contextmanager

@@ -5,8 +5,6 @@ transaction holds those locks until its commit is on disk, so the time between l
 per second.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from typing import Any
 

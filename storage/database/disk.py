@@ -1,7 +1,5 @@
 """Free space on the disk that holds a SQLite database."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Runs PostgreSQL's `pg_dump` and `pg_restore` on the database in a URL. No password goes on their command lines."""
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

@@ -1,7 +1,5 @@
 """The interface that the store needs from a database: run work in a transaction, and read the clock."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Storage errors. After any of these, the user must be told that their action was not recorded."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 

@@ -1,7 +1,5 @@
 """Database fault injection, for the demo and for tests. `quorate serve` never imports it."""
 
-from __future__ import annotations
-
 import asyncio
 import sqlite3
 from collections.abc import AsyncIterator, Callable

@@ -1,7 +1,5 @@
 """Privileges for a PostgreSQL role that does not own the tables. For that role the audit log is append-only."""
 
-from __future__ import annotations
-
 from sqlalchemy import Engine, text
 
 from storage.database.failures import SchemaError

@@ -1,7 +1,5 @@
 """Connection wrapper for group commit on SQLite: caches reads and coalesces writes to shared rows."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from sqlalchemy import Dialect

@@ -9,8 +9,6 @@ So a connection that writes must come from `open_database`, which turns automati
 file.
 """
 
-from __future__ import annotations
-
 import asyncio
 import sqlite3
 import time

@@ -1,7 +1,5 @@
 """Records when a database was last backed up, so that the doctor and every server can tell how old that backup is."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from sqlalchemy import inspect, make_url, update

@@ -1,7 +1,5 @@
 """The query for the newest decisions across many bodies. It picks IDs from an index, then reads only those rows."""
 
-from __future__ import annotations
-
 from functools import cache
 
 from sqlalchemy import Integer, Label, bindparam, select, true

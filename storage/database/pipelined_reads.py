@@ -1,7 +1,5 @@
 """Read-only PostgreSQL connection that pipelines queries to save round trips."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 from typing import Any

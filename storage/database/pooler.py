@@ -1,7 +1,5 @@
 """Detects a connection pooler such as PgBouncer, and whether it shares server sessions between its clients."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from sqlalchemy import Connection, Engine

@@ -1,7 +1,5 @@
 """The PostgreSQL engine: a small thread pool, one transaction per service call, and row locks where calls conflict."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 import time

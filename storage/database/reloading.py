@@ -7,8 +7,6 @@ A new number on the same server shows a dump. One on another server may be an up
 so there only Quorate's own backups count. They are marked while they are taken.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 

@@ -1,7 +1,5 @@
 """Replaces a PostgreSQL database with another by renaming both, so that its URL stays right and the old one is kept."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress

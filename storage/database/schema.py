@@ -1,7 +1,5 @@
 """Checks that a database's schema is one that this version can use or upgrade."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 
 from storage.database.failures import NewerSchemaError, SchemaError

@@ -1,7 +1,5 @@
 """Connections to the PostgreSQL primary, with a timeout for a server that stops responding."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Generator
 from typing import Any

@@ -5,8 +5,6 @@ event loop, and only waits for the disk or a lock go to a thread. A separate wri
 the GIL at every statement, which more than doubled the time of a vote.
 """
 
-from __future__ import annotations
-
 import asyncio
 import sqlite3
 import threading

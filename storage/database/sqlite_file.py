@@ -1,7 +1,5 @@
 """Opens a SQLite file in WAL mode, with every commit synced to disk."""
 
-from __future__ import annotations
-
 import sqlite3
 import time
 from typing import Any

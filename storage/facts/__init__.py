@@ -3,8 +3,6 @@
 Each row is declared once, as a frozen SQLModel data model. Its `table=True` subclass adds the constraints and indexes.
 """
 
-from __future__ import annotations
-
 from storage.facts.acting import LodgedProxy, Mandate, MandateKind, OfferState, ProxyVote
 from storage.facts.acts import Act, AuditEvent, Checkpoint, OutboxMessage
 from storage.facts.bodies import Appointment, AppointmentState, Contact, Draft, DraftState, PlaceKind, Version

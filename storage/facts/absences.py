@@ -1,7 +1,5 @@
 """A member's absence for a period, and what has been entered about the cover for an absence."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Alternates and proxies, for one decision or for longer, and the votes cast with free proxies."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import date, datetime
 from enum import StrEnum

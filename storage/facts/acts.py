@@ -1,7 +1,5 @@
 """Records common to every service call: its origin, its outbox messages and its audit events."""
 
-from __future__ import annotations
-
 import builtins
 from collections.abc import Mapping
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Facts about people who take part by email: their addresses, their signed-in browsers and their one-time codes."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from enum import StrEnum
 

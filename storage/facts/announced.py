@@ -1,7 +1,5 @@
 """What people were last told that they may or must do about a closed decision."""
 
-from __future__ import annotations
-
 from sqlmodel import Field
 
 from storage.facts.base import Fact, owned

@@ -1,7 +1,5 @@
 """Supporting records for meetings: changes of date, guests, nil declarations, views and copies of minutes."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from enum import StrEnum
 

@@ -1,9 +1,6 @@
 """The base classes of stored rows, and the helpers that declare their columns and constraints."""
 
-from __future__ import annotations
-
 import dataclasses
-from collections import ChainMap
 from collections.abc import Callable, Mapping, Sequence
 from functools import cache
 from operator import itemgetter
@@ -195,14 +192,13 @@ def _fill(fact: Fact, values: dict[str, Any], names: set[str]) -> None:
 
 def _describe_as_dataclass(model: type[Fact]) -> dict[str, dataclasses.Field[Any]]:
     specs = []
-    annotations = ChainMap(*(vars(base).get("__annotations__", {}) for base in model.__mro__))
     for name, field in model.model_fields.items():
         default: dict[str, Any] = {}
         if field.default_factory:
             default["default_factory"] = field.default_factory
         elif not field.is_required():
             default["default"] = field.default
-        specs.append((name, annotations[name], dataclasses.field(**default)))
+        specs.append((name, field.annotation, dataclasses.field(**default)))
     described = dataclasses.make_dataclass(model.__name__, specs, kw_only=True, init=False, repr=False, eq=False)
     return {field.name: field for field in dataclasses.fields(described)}
 

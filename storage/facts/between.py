@@ -1,7 +1,5 @@
 """Links between bodies: each body's parent, the papers sent to the parent, and their outcomes."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from enum import StrEnum
 

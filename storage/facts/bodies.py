@@ -1,7 +1,5 @@
 """Records for setting up a body and changing its people: drafts, versions of terms, appointments, contacts."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import datetime
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """What the decision log can be searched by."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import StrEnum
 

@@ -1,7 +1,5 @@
 """The stored records of bodies, people, decisions, ballots and nominations."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime

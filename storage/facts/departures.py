@@ -1,7 +1,5 @@
 """A departure that was entered after its day, as it affects one vote or meeting."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Records of daily digests: the reminders in each, the text of their lines, and which lines are settled."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, datetime

@@ -1,7 +1,5 @@
 """What a member has been told, and has chosen, about the publication of an interest."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from enum import StrEnum
 

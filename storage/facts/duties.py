@@ -1,7 +1,5 @@
 """Records of duties that were marked as done. The duties themselves are derived, and never stored."""
 
-from __future__ import annotations
-
 from datetime import date, datetime
 
 from sqlalchemy import Index, Text, UniqueConstraint

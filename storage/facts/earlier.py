@@ -1,7 +1,5 @@
 """Decisions that a body made before it used Quorate. They are stored as written and never recounted."""
 
-from __future__ import annotations
-
 from datetime import date, datetime
 
 from sqlalchemy import Index, Text

@@ -1,7 +1,5 @@
 """Private calendar feeds. The secret in a feed's URL is never stored."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from sqlalchemy import UniqueConstraint

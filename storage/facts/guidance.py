@@ -1,7 +1,5 @@
 """A body's guidance documents, stored as links or as text."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from sqlalchemy import Index, Text, UniqueConstraint

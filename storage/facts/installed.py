@@ -1,7 +1,5 @@
 """An installation of the app in a workspace, or in all the workspaces of an organisation."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from sqlalchemy import Index, Text

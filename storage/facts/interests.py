@@ -1,7 +1,5 @@
 """Members' declared interests, rulings on them, and annual confirmations."""
 
-from __future__ import annotations
-
 from datetime import date, datetime
 from enum import StrEnum
 from typing import Any

@@ -1,7 +1,5 @@
 """Records of issued files, with enough detail to reproduce a file or to recognise it later."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from sqlalchemy import Index

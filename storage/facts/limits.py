@@ -1,7 +1,5 @@
 """The use of Slack's rate limits that all processes share."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """The question whether a new proposal or agenda item is the same business as an earlier one."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """Items that a body keeps under review: risks, matters for attention, and sub-groups."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import datetime
 from enum import StrEnum

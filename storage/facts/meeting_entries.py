@@ -1,7 +1,5 @@
 """What a write-up records, other than a motion, that a second person has to confirm."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from enum import StrEnum
 

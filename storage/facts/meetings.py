@@ -1,7 +1,5 @@
 """Records of meetings: their state, agendas, attendance, motions, minutes and actions."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import datetime
 from enum import StrEnum

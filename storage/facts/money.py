@@ -1,7 +1,5 @@
 """A body's budgets, adjustments to them, and the funding of decisions that commit money."""
 
-from __future__ import annotations
-
 from datetime import date, datetime
 
 from sqlalchemy import ForeignKeyConstraint, Index, Text, UniqueConstraint

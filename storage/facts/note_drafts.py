@@ -1,7 +1,5 @@
 """The notes and motion that someone is typing in "Run meeting"."""
 
-from __future__ import annotations
-
 from sqlalchemy import Text
 from sqlmodel import Field
 

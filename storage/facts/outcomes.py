@@ -1,7 +1,5 @@
 """Records that follow a decision: the signatory's response, the body's meetings, and ratifications."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from sqlalchemy import ForeignKeyConstraint, Index, Text, UniqueConstraint

@@ -1,7 +1,5 @@
 """Members' joint requests (petitions), and the members who back them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import datetime
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """A practice vote, which is stored only while it lasts."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """A member's or secretary's proposal for a vote or a meeting, addressed to those who may start or call one."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import datetime
 

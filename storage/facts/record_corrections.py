@@ -1,7 +1,5 @@
 """Corrections to what a meeting's record says happened, and what they would do to its results."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """Members' statements on a decision, the chair's procedural steps, and votes recorded for other people."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from enum import StrEnum
 

@@ -1,7 +1,5 @@
 """Papers that were uploaded for agenda items and votes. The bytes are stored apart, so that a list never reads them."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from sqlalchemy import Index, Text

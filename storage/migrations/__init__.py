@@ -3,8 +3,6 @@
 This module runs them. The revisions are in `versions`.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Checkpoints of a body's audit log: its size, its Merkle root and a four-word verification code."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterable, Sequence
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Compares a workspace's tables with its audit logs, and gives rows from before an upgrade their first fingerprints."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import re

@@ -1,7 +1,5 @@
 """Erases free text from every table. The log holds only a salted hash of it, and so still verifies."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass

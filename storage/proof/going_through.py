@@ -1,7 +1,5 @@
 """Reads an audit log in one pass and indexes its events by decision, without holding the log in memory."""
 
-from __future__ import annotations
-
 import json
 from array import array
 from collections.abc import Iterator, Mapping

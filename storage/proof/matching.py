@@ -1,7 +1,5 @@
 """Finds the text to be erased as whole words, in plain text and in the string values of JSON."""
 
-from __future__ import annotations
-
 import json
 import re
 import unicodedata

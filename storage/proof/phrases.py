@@ -1,7 +1,5 @@
 """Verification codes: four plain words that identify a log's state, and are easy to note, read out and compare."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from cryptography.hazmat.primitives.hashes import SHA256

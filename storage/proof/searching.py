@@ -1,7 +1,5 @@
 """Works out what an erasure would change, without changing anything. The preview and the erasure share the result."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Mapping

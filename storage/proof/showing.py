@@ -1,7 +1,5 @@
 """Exports an audit log for an auditor: its exact bytes, and the texts and terms that its hashes refer to."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from sqlalchemy import bindparam, literal_column, select

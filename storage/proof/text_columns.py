@@ -1,7 +1,5 @@
 """Which columns an erasure covers. A column of long text is covered unless it is excused here, with a reason."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Mapping
 from functools import cache

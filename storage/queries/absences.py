@@ -1,7 +1,5 @@
 """Queries for members' absences."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from sqlalchemy import bindparam

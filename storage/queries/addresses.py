@@ -1,7 +1,5 @@
 """Queries for email addresses, signed-in browsers and one-time codes."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import bindparam, delete, select, update

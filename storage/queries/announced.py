@@ -1,7 +1,5 @@
 """Queries for what people were last told about a closed decision."""
 
-from __future__ import annotations
-
 from dataclasses import asdict
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Queries for meetings' changes of date, deputies, chairs, guests, nil returns, views and copies of minutes."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from sqlalchemy import bindparam, select

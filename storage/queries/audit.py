@@ -1,7 +1,5 @@
 """Hashing and verification of an audit log. Each event holds the previous event's hash, so changes are detectable."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Iterable

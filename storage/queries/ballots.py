@@ -1,7 +1,5 @@
 """Ballot queries. Every ballot stays on record, and at most one per seat and decision is live (counts)."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Queries for draft bodies, versions of terms, appointments, external contacts and parent bodies."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Queries for a body's budgets and for the decisions that are paid from them."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Queries for bodies' channels: access problems, changes of channel ID, and practice votes."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass
 from typing import Any

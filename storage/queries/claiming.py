@@ -3,8 +3,6 @@
 Redraws have a queue of their own, so that however many there are, no other message waits for them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta

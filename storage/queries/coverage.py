@@ -4,8 +4,6 @@ Every table and column in the models is covered by row fingerprints unless it is
 without further work. A test compares these lists with what documents read and with `docs/administration/proof.md`.
 """
 
-from __future__ import annotations
-
 from sqlalchemy import Table
 
 from storage.facts.base import METADATA

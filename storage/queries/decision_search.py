@@ -1,7 +1,5 @@
 """Queries that narrow a search of decisions to candidates, without loading the decisions themselves."""
 
-from __future__ import annotations
-
 import json
 import re
 from datetime import UTC, datetime

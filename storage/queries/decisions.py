@@ -4,8 +4,6 @@ A motion without a title is stored and hashed under its item's name, and is read
 Use `stored_title` for hashes, exports, new agenda items and comparisons with other business.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Mapping
 from dataclasses import replace

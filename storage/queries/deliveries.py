@@ -1,7 +1,5 @@
 """Record when a notice or request was delivered, and for how long its reader has since been unable to answer it."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from typing import NamedTuple
 

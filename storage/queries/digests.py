@@ -1,7 +1,5 @@
 """Queries for daily digests: their reminders, their stored lines and their delivery status."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import date, datetime
 

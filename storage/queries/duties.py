@@ -1,7 +1,5 @@
 """Queries for duties marked as done, open actions, risks, sub-groups and the states of a body's meetings."""
 
-from __future__ import annotations
-
 from datetime import date, datetime
 
 from sqlalchemy import bindparam, select, text

@@ -1,7 +1,5 @@
 """Cross-tenant statements for background jobs and health checks. Services only ever query one tenant."""
 
-from __future__ import annotations
-
 from sqlalchemy import bindparam, func, select, text, update
 
 from storage import tables as t

@@ -1,7 +1,5 @@
 """Queries for private calendar feeds and the meetings in them, and for issued files and letterheads."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from datetime import datetime
 from typing import NamedTuple

@@ -8,8 +8,6 @@ cannot hide an edit.
 Each write replaces the row's salt, so erased words cannot be guessed from an earlier fingerprint.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import secrets

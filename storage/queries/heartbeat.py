@@ -3,8 +3,6 @@
 Downtime is a gap between heartbeats, or an unbroken run of heartbeats from servers that cannot hear Slack.
 """
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 from sqlalchemy import bindparam, select, update

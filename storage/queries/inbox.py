@@ -1,7 +1,5 @@
 """The inbox makes requests idempotent: it stores each result, and a duplicate request gets the stored one."""
 
-from __future__ import annotations
-
 import time
 from dataclasses import dataclass
 from functools import cache

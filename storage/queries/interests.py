@@ -1,7 +1,5 @@
 """Queries for standing interests, annual confirmations and interests declared on agenda items."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from datetime import date, datetime
 

@@ -4,8 +4,6 @@ An edit is counted in its own transaction, and a new message in the claim that l
 count.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from datetime import datetime, timedelta
 

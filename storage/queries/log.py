@@ -1,7 +1,5 @@
 """The audit log: a hash chain per body, with one event per change, written in the same transaction as the change."""
 
-from __future__ import annotations
-
 import hashlib
 import secrets
 from collections.abc import Collection, Iterator, Mapping

@@ -1,7 +1,5 @@
 """Queries for mandates (alternates and proxies for more than one decision) and the votes of free proxies."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Queries for finding a matter that comes back in other words, and for the questions that are asked about it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import bindparam, func, select

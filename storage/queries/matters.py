@@ -1,7 +1,5 @@
 """Queries for a matter: its votes, its agenda items, the interests declared in them, and the rulings."""
 
-from __future__ import annotations
-
 from sqlalchemy import bindparam, select, update
 
 from storage.facts import AgendaItem, Conflict, Decision, InError, ItemConflict, MatterRuling

@@ -1,7 +1,5 @@
 """Queries for meetings: their state, agendas, agreements, attendance, motions, actions and corrections."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import replace
 from datetime import datetime, timedelta

@@ -1,7 +1,5 @@
 """Schedules each body's periodic check. One is due at its planned time, or once the body's audit log has grown."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from typing import Any
 

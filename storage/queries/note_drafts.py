@@ -1,7 +1,5 @@
 """Queries for notes that are being typed."""
 
-from __future__ import annotations
-
 from sqlalchemy import bindparam, delete
 
 from storage.facts.base import table_of

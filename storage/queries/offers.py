@@ -1,7 +1,5 @@
 """Queries for interests declared on decisions, nominations of alternates, and proxies."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from sqlalchemy import bindparam, select, text, union_all

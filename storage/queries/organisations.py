@@ -1,7 +1,5 @@
 """Finds which workspace of an Enterprise Grid organisation a request is about. No query leaves the organisation."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import Any
 

@@ -5,8 +5,6 @@ A row's state is `pending`, `sent` or `buried` (a dead letter). Releases up to 0
 False if another sender has claimed the row since.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from typing import Any, NamedTuple

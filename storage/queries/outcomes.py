@@ -1,7 +1,5 @@
 """Queries for signatures, meetings, ratifications, and records imported from before a body used Quorate."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import datetime
 from itertools import takewhile

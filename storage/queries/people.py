@@ -1,7 +1,5 @@
 """Queries for people, bodies and their terms, and for who holds each seat, attendee's place and office."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Iterable, Mapping

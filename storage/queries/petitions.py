@@ -1,7 +1,5 @@
 """Queries for petitions: requests that take effect once enough members back them."""
 
-from __future__ import annotations
-
 from sqlalchemy import bindparam, text
 
 from storage.facts.base import table_of

@@ -1,7 +1,5 @@
 """Queries for corrections to a meeting's record."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from sqlalchemy import bindparam, delete, select

@@ -8,8 +8,6 @@ to a closed decision also marks the committee's unsigned requests, which show a 
 are never marked.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any

@@ -3,8 +3,6 @@
 This happens when the post is recorded. So a repeat that is held, suppressed or lost replaces nothing.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Mapping
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Queries that bring a restored backup into line with what happened after it was taken."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import datetime
 from functools import cache

@@ -1,7 +1,5 @@
 """The base class of the query mixins. It scopes every read and write to one tenant."""
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Callable, Iterable
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Queries for the outbox messages that deliver files, so that the copies in Slack can be recalled."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import datetime
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """Queries for statements on decisions, the chair's steps, recorded votes, proposals and guidance."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from sqlalchemy import bindparam, delete, null, select, text, union_all, update

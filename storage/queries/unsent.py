@@ -1,7 +1,5 @@
 """Queries that keep held messages from their senders while the entry that they report is changed."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import datetime
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Queries for the steps that data from an earlier release still needs."""
 
-from __future__ import annotations
-
 from sqlalchemy import bindparam, delete, select
 
 from storage import tables as t

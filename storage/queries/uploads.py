@@ -1,7 +1,5 @@
 """Queries for uploaded papers."""
 
-from __future__ import annotations
-
 from sqlalchemy import bindparam, delete, select
 
 from storage import tables as t

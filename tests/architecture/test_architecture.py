@@ -1,7 +1,5 @@
 """Architecture rules that import-linter cannot check."""
 
-from __future__ import annotations
-
 import ast
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """Results follow a list of events, so each type of event is either on that list or left off it on purpose."""
 
-from __future__ import annotations
-
 from bot.services import consequences
 from tests.support.event_types import list_event_types
 

@@ -1,7 +1,5 @@
 """The entry point of `make bench`, which runs every benchmark. `make bench BENCH=votes` runs one."""
 
-from __future__ import annotations
-
 import sys
 
 from tests.bench import (

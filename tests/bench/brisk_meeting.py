@@ -1,7 +1,5 @@
 """A meeting notes two items, then twelve members vote in twelve seconds, within Slack's limit for each method."""
 
-from __future__ import annotations
-
 import asyncio
 import tempfile
 import time

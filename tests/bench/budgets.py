@@ -1,7 +1,5 @@
 """Measure the budgets page of one committee after ten years, in which every decision involved spending."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from statistics import median
 from time import perf_counter

@@ -1,7 +1,5 @@
 """Measure how long it takes to preview a correction that changes the count of every motion at a large meeting."""
 
-from __future__ import annotations
-
 import statistics
 import time
 from datetime import UTC, datetime, timedelta

@@ -1,7 +1,5 @@
 """Five hundred members of one body vote on one decision within ten seconds."""
 
-from __future__ import annotations
-
 import copy
 import json
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """Measure the CPU time needed to read fifty pages of terms of reference, including the start of the process."""
 
-from __future__ import annotations
-
 import asyncio
 import resource
 from textwrap import wrap

@@ -1,7 +1,5 @@
 """Measure the time and memory needed to verify a large audit log, built by repeating one scenario."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import subprocess

@@ -3,8 +3,6 @@
 The figures are milliseconds of processor time, on SQLite. They include the work of the simulator or the browser.
 """
 
-from __future__ import annotations
-
 import asyncio
 import io
 import tempfile

@@ -1,7 +1,5 @@
 """Measure the CPU time needed to export long minutes and a register of thousands of decisions."""
 
-from __future__ import annotations
-
 import resource
 import time
 from dataclasses import replace

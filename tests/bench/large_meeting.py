@@ -3,8 +3,6 @@
 Each step should cost in proportion to the members. The figures are processor time and SQL statements, on SQLite.
 """
 
-from __future__ import annotations
-
 import asyncio
 import statistics
 import tempfile

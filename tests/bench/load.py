@@ -3,8 +3,6 @@
 It runs in its own process.
 """
 
-from __future__ import annotations
-
 import asyncio
 import hashlib
 import hmac

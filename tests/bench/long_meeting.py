@@ -3,8 +3,6 @@
 A step is its service, then reading and rendering the next screen. Each should take under a second, and grow linearly.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from dataclasses import dataclass, field

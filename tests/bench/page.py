@@ -1,7 +1,5 @@
 """Compare the members' web page with Home in Slack, on one server whose Slack answers at once."""
 
-from __future__ import annotations
-
 import asyncio
 import tempfile
 from pathlib import Path

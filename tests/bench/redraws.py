@@ -1,7 +1,5 @@
 """A title is edited in a committee of 500, each of whom has a copy of the proposal. A new message follows at once."""
 
-from __future__ import annotations
-
 import asyncio
 import tempfile
 import time

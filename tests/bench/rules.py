@@ -1,7 +1,5 @@
 """Measure how long the rules engine takes to decide a vote with 12, 1,000 and 100,000 seats."""
 
-from __future__ import annotations
-
 import statistics
 import time
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The servers that the benchmarks compare: bare aiohttp, a Bolt listener that only acks, and Quorate."""
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import json

@@ -1,7 +1,5 @@
 """A committee of a given size in the simulated workspace, with real past meetings and an agenda for the next."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager

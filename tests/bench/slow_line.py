@@ -3,8 +3,6 @@
 Usage: python -m tests.bench.slow_line FROM TO MILLISECONDS
 """
 
-from __future__ import annotations
-
 import asyncio
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Measure the votes per second that each database stores at several concurrencies, against a bare commit."""
 
-from __future__ import annotations
-
 import asyncio
 import sqlite3
 import tempfile

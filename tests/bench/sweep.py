@@ -1,7 +1,5 @@
 """Measure one sweep with many bodies and open duties, both when nothing is due and when some bodies are."""
 
-from __future__ import annotations
-
 import asyncio
 import tempfile
 from datetime import timedelta

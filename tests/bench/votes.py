@@ -1,7 +1,5 @@
 """Compare a durable vote over HTTP with a Bolt listener that only acks and with a bare aiohttp handler."""
 
-from __future__ import annotations
-
 import json
 import os
 import statistics

@@ -1,7 +1,5 @@
 """Measure one process serving 1,000 workspaces, each with ten bodies and a month of records."""
 
-from __future__ import annotations
-
 import asyncio
 import tempfile
 from datetime import timedelta

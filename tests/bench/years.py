@@ -1,7 +1,5 @@
 """Measure response times after one year and ten: for a secretary of many bodies, and for morning digests."""
 
-from __future__ import annotations
-
 import asyncio
 import tempfile
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """Generate docs/terms/clauses.md from the docstrings of the clause tests."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

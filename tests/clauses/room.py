@@ -1,7 +1,5 @@
 """Drive one committee in the Slack simulator: type commands, press buttons, submit forms and move the clock."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime, time, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo

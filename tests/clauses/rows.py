@@ -1,7 +1,5 @@
 """Link each test function to the clause that it covers."""
 
-from __future__ import annotations
-
 import inspect
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass

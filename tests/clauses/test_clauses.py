@@ -1,7 +1,5 @@
 """Report each clause row as a test, and check that the generated page is up to date."""
 
-from __future__ import annotations
-
 import os
 
 import pytest

@@ -1,7 +1,5 @@
 """Run all of a committee's rows once, in whichever pytest worker first needs their results."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import time

@@ -1,7 +1,5 @@
 """The command as somebody types it: what is wrong is said in plain words, and what was started ends when it is told."""
 
-from __future__ import annotations
-
 import asyncio
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """What was started says when it is ready, and ends when it is told."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import signal

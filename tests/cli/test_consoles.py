@@ -1,7 +1,5 @@
 """A console or a file that lacks a letter takes the rest, and the status is that of what was found."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

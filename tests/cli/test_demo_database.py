@@ -1,7 +1,5 @@
 """The demo's database is created by a second process, and copied for each run."""
 
-from __future__ import annotations
-
 import sqlite3
 from contextlib import closing
 from pathlib import Path

@@ -1,7 +1,5 @@
 """`quorate file` as whoever runs the program types it: a document of a body, in a folder."""
 
-from __future__ import annotations
-
 import asyncio
 import hashlib
 import json

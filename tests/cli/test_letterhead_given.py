@@ -1,7 +1,5 @@
 """`quorate letterhead` as whoever runs the program types it: the body's Word files are written into its own."""
 
-from __future__ import annotations
-
 import io
 from pathlib import Path
 

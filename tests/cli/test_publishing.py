@@ -1,7 +1,5 @@
 """`quorate publish`: what a body publishes, as pages that anybody can read, and nothing else."""
 
-from __future__ import annotations
-
 import asyncio
 import hashlib
 import io

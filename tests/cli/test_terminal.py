@@ -1,7 +1,5 @@
 """Commands that need no Slack: what they are given and cannot use is named in plain words."""
 
-from __future__ import annotations
-
 import re
 import shlex
 

@@ -1,7 +1,5 @@
 """Check any number of stories about deputies: `python -m tests.cover_routes --stories 300`."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections import Counter

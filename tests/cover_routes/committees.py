@@ -1,7 +1,5 @@
 """Set up each health committee once, in a database that can be rolled back and that runs the periodic jobs."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from collections.abc import Iterator

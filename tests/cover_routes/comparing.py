@@ -1,7 +1,5 @@
 """Play a story by each route and in each order, and compare what Quorate does with what its facts require."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from contextlib import suppress
 from copy import copy

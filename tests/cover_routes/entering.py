@@ -1,7 +1,5 @@
 """Enter a story's facts with the services and commands that the forms and buttons use."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.rules.facts.record import Channel, Choice, Ruling

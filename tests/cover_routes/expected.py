@@ -4,8 +4,6 @@ Cover is worked out from the set of facts that have been entered, so it can't de
 messages can, because someone who covered for a while must be told of that, and told when it ends.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Everything that the check reads from Quorate. If a kind of message or a read model changes, change only this file."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import Enum, auto
 

@@ -1,7 +1,5 @@
 """Generate stories about one member and her deputies, and list the routes and orders by which each can be entered."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from enum import StrEnum

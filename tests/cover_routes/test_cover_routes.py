@@ -1,7 +1,5 @@
 """A deputy's cover follows from the facts, whoever enters them and in whatever order."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.cover_routes.comparing import compare

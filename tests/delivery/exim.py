@@ -1,7 +1,5 @@
 """Debian's Exim on loopback, with its own configuration and spool. It has no routers, so no email can leave it."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import shutil

@@ -1,7 +1,5 @@
 """Delivery and the doctor against a real mail server."""
 
-from __future__ import annotations
-
 import pytest
 from structlog.testing import capture_logs
 

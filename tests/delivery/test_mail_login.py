@@ -1,7 +1,5 @@
 """Logging in to the mail server, with a password or with an OAuth token."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import traceback

@@ -1,7 +1,5 @@
 """What each reply of a mail server means, and how long Quorate waits."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """The allotment society's committee from the manual's examples, with three past decisions."""
 
-from __future__ import annotations
-
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
 

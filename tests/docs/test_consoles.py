@@ -1,7 +1,5 @@
 """Each command in a console block is run, and prints what the page shows; a line of “...” stands for any lines."""
 
-from __future__ import annotations
-
 import re
 import shlex
 import shutil

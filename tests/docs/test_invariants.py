@@ -1,7 +1,5 @@
 """The list of invariants in `tests/faults/__init__.py` refers only to files and names that exist."""
 
-from __future__ import annotations
-
 import ast
 import re
 

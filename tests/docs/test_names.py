@@ -1,7 +1,5 @@
 """What the pages name is there, and what people use is named: paths, commands, flags, settings, addresses, links."""
 
-from __future__ import annotations
-
 import argparse
 import re
 import shlex

@@ -1,7 +1,5 @@
 """The phrase reference: each rule does what its phrase says, counts the right people and is explained correctly."""
 
-from __future__ import annotations
-
 import json
 import re
 

@@ -1,7 +1,5 @@
 """The manual shows exactly the pictures that `make screenshots` takes."""
 
-from __future__ import annotations
-
 import re
 
 from tests.support.docs.pages import PAGES, ROOT, found, no, text_of

@@ -1,7 +1,5 @@
 """Every Python example in the manual compiles."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.docs.pages import PAGES, ROOT, blocks, found, no

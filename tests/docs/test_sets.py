@@ -1,7 +1,5 @@
 """Each set that a rule can count has the size that the reference gives it for its example."""
 
-from __future__ import annotations
-
 from bot.rules.decision.franchise import build_roll, build_sets
 from bot.rules.facts.conditions import HEADS, VOTES
 from bot.rules.facts.record import Ballot, Channel, Choice, Record

@@ -1,7 +1,5 @@
 """The tables of the pages list what the product has, and nothing else."""
 
-from __future__ import annotations
-
 import re
 from functools import cache
 from typing import get_args

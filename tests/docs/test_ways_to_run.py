@@ -1,7 +1,5 @@
 """The units and the container that are shipped: what can be checked of them without starting a machine."""
 
-from __future__ import annotations
-
 import re
 import shlex
 import shutil

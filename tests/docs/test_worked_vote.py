@@ -1,7 +1,5 @@
 """The worked vote of docs/guides/demo.md ends as the page says when its people do what it tells them to."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.databases import sqlite_url

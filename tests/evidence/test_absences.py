@@ -1,7 +1,5 @@
 """Members who were left out for what they missed: the log must leave room for it, below, on and above the number."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.evidence.verifier.absences import Absences

@@ -1,7 +1,5 @@
 """The verifier counts by rules of its own: whatever chance brings, it comes to what the product came to."""
 
-from __future__ import annotations
-
 import json
 import random
 from dataclasses import replace

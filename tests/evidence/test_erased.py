@@ -1,7 +1,5 @@
 """`quorate erase` as whoever runs the program types it: words are gone from the record, which still holds."""
 
-from __future__ import annotations
-
 import asyncio
 import io
 import json

@@ -3,8 +3,6 @@
 Each change must be detected, or be listed in `docs/administration/proof.md` as not covered.
 """
 
-from __future__ import annotations
-
 import io
 import json
 import re

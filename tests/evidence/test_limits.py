@@ -1,7 +1,5 @@
 """A damaged or hostile evidence file gets a verdict, without a traceback and without being read to its end."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 import random

@@ -1,7 +1,5 @@
 """The logs of released versions are exported and verified: by the program, and by the one file that auditors get."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 import zipfile

@@ -1,7 +1,5 @@
 """An auditor's file that a released version exported still passes today's verifier."""
 
-from __future__ import annotations
-
 import io
 
 import pytest

@@ -1,7 +1,5 @@
 """Whatever is done to a record up to what a witness noted of it is found; beyond that, the links alone hold it."""
 
-from __future__ import annotations
-
 import io
 import random
 

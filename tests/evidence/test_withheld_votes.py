@@ -1,7 +1,5 @@
 """An auditor's file shows how someone voted only in a closed vote that isn't secret."""
 
-from __future__ import annotations
-
 import io
 import json
 

@@ -1,7 +1,5 @@
 """A harness for killing the bot while Slack's responses are in flight."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter
 

@@ -1,7 +1,5 @@
 """Preloaded by the fork server. It runs a bot once, so that forked bots start with everything loaded."""
 
-from __future__ import annotations
-
 import asyncio
 import tempfile
 

@@ -1,7 +1,5 @@
 """A harness with an outbox, its delivery workers and a simulated Slack that records what arrives."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter
 from collections.abc import AsyncIterator, Callable

@@ -1,7 +1,5 @@
 """Send a burst of votes to a bot that is about to be killed, and check its database afterwards."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from collections import Counter

@@ -1,7 +1,5 @@
 """I8: after a day, a week or a month in which nobody was there, all is done in its order, and nobody is flooded."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from datetime import UTC, date, datetime, timedelta

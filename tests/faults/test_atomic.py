@@ -1,7 +1,5 @@
 """I11: an act, its event and the messages it owes are stored together, or not at all."""
 
-from __future__ import annotations
-
 import json
 import sqlite3
 from collections import Counter

@@ -1,7 +1,5 @@
 """The running app's jobs close votes one at a time, and know when Slack is lost."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from contextlib import asynccontextmanager

@@ -1,7 +1,5 @@
 """A whole body votes at once: each ballot is acknowledged and stored, and the card is drawn at most once a second."""
 
-from __future__ import annotations
-
 import asyncio
 
 import aiohttp

@@ -1,7 +1,5 @@
 """A deadline is kept by the clock alone: after an absence, in the order of the deadlines, whatever one of them does."""
 
-from __future__ import annotations
-
 import asyncio
 from datetime import timedelta
 

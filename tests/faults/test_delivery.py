@@ -1,7 +1,5 @@
 """I12, I13: whatever Slack answers, each notice and reminder comes once, and at its pace."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 from types import SimpleNamespace
 

@@ -1,7 +1,5 @@
 """Told to end, it is gone within ten seconds, whoever keeps it waiting; what it had not stored it had not acknowledged."""
 
-from __future__ import annotations
-
 import asyncio
 import sqlite3
 import subprocess

@@ -1,7 +1,5 @@
 """I1: what was acknowledged is stored, whenever the bot is killed or told to end; a repeat of a click counts once."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 from concurrent.futures import ThreadPoolExecutor

@@ -3,8 +3,6 @@
 The store retries a deadlock's loser, so these tests count the deadlocks as well as checking what was stored.
 """
 
-from __future__ import annotations
-
 import asyncio
 from datetime import timedelta
 

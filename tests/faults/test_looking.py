@@ -1,7 +1,5 @@
 """I12: a message whose answer was lost is looked for since it was first tried, whoever tried it then, and is found."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import aiohttp

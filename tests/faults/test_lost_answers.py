@@ -1,7 +1,5 @@
 """I12, I13: a post whose answer is lost, even to a crash, is one message; a reminder goes only to those yet to vote."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter
 from datetime import UTC, datetime, timedelta

@@ -1,7 +1,5 @@
 """A member says at the last moment that a decision involves spending: it closes by one rule or by the other, never by neither."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 from datetime import timedelta

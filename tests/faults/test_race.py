@@ -1,7 +1,5 @@
 """I2, I6, I7: voters against the deadline. Whoever was told that the vote is recorded is in the count, and nobody else."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import random

@@ -1,7 +1,5 @@
 """I10: every delivery sent again and out of order, through the door that Slack uses: once or thrice is the same."""
 
-from __future__ import annotations
-
 import random
 from collections import Counter
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """I7, I8, I13, I21: nobody leads. Whichever of several programs gets there first, each deadline closes once."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from collections import Counter

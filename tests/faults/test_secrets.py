@@ -1,7 +1,5 @@
 """I18: no token, signing secret, password, response_url or trigger_id is in a log, in the database, or on the terminal."""
 
-from __future__ import annotations
-
 import asyncio
 import signal
 import sqlite3

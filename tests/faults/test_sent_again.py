@@ -1,7 +1,5 @@
 """Slack asks somebody to send a form again, because the first answer came too late: it is the same act."""
 
-from __future__ import annotations
-
 import pytest
 
 from storage import tables as t

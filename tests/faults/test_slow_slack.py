@@ -1,7 +1,5 @@
 """Slack takes five seconds over everything it is asked: whoever acts is answered all the same, within its three."""
 
-from __future__ import annotations
-
 import time
 from unittest.mock import patch
 

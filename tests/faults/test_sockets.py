@@ -1,7 +1,5 @@
 """Socket Mode: a line that is refreshed, cut or silent is replaced, with a new ticket, and no tap is lost twice."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import time

@@ -1,7 +1,5 @@
 """What Slack will not take, or we cannot draw: somebody is told, nothing else waits for it, and nothing owed is lost."""
 
-from __future__ import annotations
-
 import json
 import re
 

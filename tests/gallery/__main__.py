@@ -1,7 +1,5 @@
 """Write the gallery: `python -m tests.gallery FILE`."""
 
-from __future__ import annotations
-
 import asyncio
 import sys
 import tempfile

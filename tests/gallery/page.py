@@ -1,7 +1,5 @@
 """Render screens side by side as one HTML page, each as wide as a phone."""
 
-from __future__ import annotations
-
 import re
 from html import escape
 from itertools import groupby

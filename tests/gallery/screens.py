@@ -1,7 +1,5 @@
 """A rendered screen, and the screens that the view tests have sample data for."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from tests.support.views import every

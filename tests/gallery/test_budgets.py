@@ -1,7 +1,5 @@
 """Every form and message is in the gallery, and keeps to the glossary and to its budget of words, buttons and fields."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

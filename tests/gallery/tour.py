@@ -1,7 +1,5 @@
 """Follow the demo's decision from vote to minutes, and collect every screen that people can reach on the way."""
 
-from __future__ import annotations
-
 import json
 from contextlib import suppress
 from pathlib import Path

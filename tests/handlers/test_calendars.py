@@ -1,7 +1,5 @@
 """What the buttons of the calendar show: an address once, what to set where there is none, and nothing to a stranger."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

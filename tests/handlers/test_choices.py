@@ -1,7 +1,5 @@
 """A field that offers other choices is another field to Slack, and the same one to whoever reads the form."""
 
-from __future__ import annotations
-
 from bot.handlers.core.context import restore_slack_ids
 from bot.handlers.core.interactions import Interaction, add_suffixes, strip_suffixes
 from storage.facts import Act

@@ -1,7 +1,5 @@
 """What is confidential stays among the members, wherever others look: channel, messages, and whatever they can type."""
 
-from __future__ import annotations
-
 import json
 from datetime import datetime
 

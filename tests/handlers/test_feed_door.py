@@ -1,7 +1,5 @@
 """The private address of a calendar, as a calendar programme reads it; every other address gets the same no."""
 
-from __future__ import annotations
-
 import logging
 from copy import deepcopy
 from datetime import UTC, date, datetime, timedelta

@@ -1,7 +1,5 @@
 """Our own fault: whoever acted is told the log's number by the way that they came, and whether it is recorded."""
 
-from __future__ import annotations
-
 import json
 import re
 

@@ -1,7 +1,5 @@
 """Every request reaches its handler through a stock Bolt app, and is acknowledged only when the handler has finished."""
 
-from __future__ import annotations
-
 import ast
 import asyncio
 import json

@@ -1,7 +1,5 @@
 """The figures: true, apart from what Slack may reach, and without a name, a title, a choice or a secret."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 

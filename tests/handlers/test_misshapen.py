@@ -1,7 +1,5 @@
 """What is signed and yet not as Slack makes it: a plain no. The log tells that it came, and nothing of it."""
 
-from __future__ import annotations
-
 import aiohttp
 import pytest
 

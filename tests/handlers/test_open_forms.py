@@ -1,7 +1,5 @@
 """A form that is redrawn while it is filled in: the latest choice is answered, in whatever order Slack takes the answers."""
 
-from __future__ import annotations
-
 import pytest
 from slack_sdk.errors import SlackApiError
 

@@ -1,7 +1,5 @@
 """Refreshing Home after actions elsewhere does a bounded amount of work."""
 
-from __future__ import annotations
-
 import asyncio
 from functools import partial
 

@@ -1,7 +1,5 @@
 """People as Slack knows them: listed in the background at the start, and looked up before they are given a part."""
 
-from __future__ import annotations
-
 import asyncio
 from types import SimpleNamespace
 

@@ -1,7 +1,5 @@
 """What one member looks up stands before nobody else: the channel is looked at as others after each answer."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.handlers import VERBS

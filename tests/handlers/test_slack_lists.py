@@ -3,8 +3,6 @@
 Each list stands on the page of its method, https://docs.slack.dev/reference/methods/ and the method's name; read in 2026.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from bot.delivery.slack_client import _CODES_BY_MEANING, MEANINGS, Meaning

@@ -1,7 +1,5 @@
 """Whatever is unsigned, malformed, too large or cut off is a plain no; nothing of it reaches Bolt or the log."""
 
-from __future__ import annotations
-
 import asyncio
 import hashlib
 import hmac

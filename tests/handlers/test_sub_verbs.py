@@ -1,7 +1,5 @@
 """What is typed after /quorate in Welsh, or as if it were a vote, finds its way."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.handlers import VERBS

@@ -1,7 +1,5 @@
 """A text search for an action ID or a form ID finds its handler."""
 
-from __future__ import annotations
-
 import ast
 import inspect
 

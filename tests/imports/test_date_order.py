@@ -1,7 +1,5 @@
 """A date in figures is read in the committee's order, or not at all, by every reader."""
 
-from __future__ import annotations
-
 from datetime import date
 
 import pytest

@@ -1,7 +1,5 @@
 """Days are read as they are written in Britain, or not at all."""
 
-from __future__ import annotations
-
 from datetime import date, datetime
 
 import pytest

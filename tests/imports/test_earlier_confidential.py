@@ -1,7 +1,5 @@
 """A row that a workbook marks as confidential is left out, and one that may be is asked about."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 import pytest

@@ -1,7 +1,5 @@
 """`quorate adopt` writes the empty workbook, and takes it in once somebody has filled it in."""
 
-from __future__ import annotations
-
 import io
 import re
 import sqlite3

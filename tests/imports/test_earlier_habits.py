@@ -1,7 +1,5 @@
 """The habits of a sheet that was kept by hand: comments, ditto marks, remarks and balances."""
 
-from __future__ import annotations
-
 from datetime import date
 
 import pytest

@@ -1,7 +1,5 @@
 """Everything that is filled in a workbook of earlier records is read, asked about or named as unused."""
 
-from __future__ import annotations
-
 from datetime import date, datetime
 
 import pytest

@@ -1,7 +1,5 @@
 """Without a terminal, `quorate adopt` imports ordinary rows with a warning, and guesses at nothing else."""
 
-from __future__ import annotations
-
 import io
 import sqlite3
 from contextlib import closing

@@ -1,7 +1,5 @@
 """A list that Excel saved is read as the same rows, as a workbook or as UTF-8 text."""
 
-from __future__ import annotations
-
 import io
 from datetime import date
 

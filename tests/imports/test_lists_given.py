@@ -1,7 +1,5 @@
 """`quorate adopt` says what it left out of a list of people, and refuses a list that it can't rely on."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.imports.helpers.earlier_given import known

@@ -1,7 +1,5 @@
 """Names and addresses in cells: who is nobody, who is two, and what Outlook puts around them."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.imports.people import addresses_in, apart, is_nobody, readings

@@ -1,7 +1,5 @@
 """The importer recognises the sheets and headings of downloaded registers, including those of earlier releases."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.exports import for_export

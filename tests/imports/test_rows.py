@@ -1,7 +1,5 @@
 """A table is read as the same rows, whatever stands between its cells and around them."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.imports.tables import MAX_ROWS, UnreadableError, as_text, read_rows, tidied

@@ -1,7 +1,5 @@
 """The workbook reader reports what changes a cell's meaning, and refuses what is damaged or past a limit."""
 
-from __future__ import annotations
-
 import random
 from contextlib import suppress
 from datetime import date

@@ -1,7 +1,5 @@
 """A fault late in a workbook is found, and nothing within the limits is refused."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.imports.files import read_workbook, text_of

@@ -1,7 +1,5 @@
 """Check any number of stories about an instructed vote: `python -m tests.instructed_votes --stories 300`."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections import Counter

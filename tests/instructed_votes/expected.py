@@ -4,8 +4,6 @@ The rule: an instructed vote belongs to the member and the item, and cover decid
 unless she withdrew it, voted herself, was in the room or is still barred.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from bot.rules.facts.record import Choice

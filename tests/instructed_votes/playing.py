@@ -1,7 +1,5 @@
 """Play a story to its result, and compare the vote that counted in the member's role with what the rule allows."""
 
-from __future__ import annotations
-
 from collections import Counter
 from contextlib import suppress
 from dataclasses import dataclass

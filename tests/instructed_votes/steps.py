@@ -1,7 +1,5 @@
 """Take each step of a story with the services and commands that the forms and buttons use."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 
 from bot.rules.facts.record import Choice, Ruling

@@ -1,7 +1,5 @@
 """Generate seeded stories: a cluster member instructs a vote, and then other things happen in a random order."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

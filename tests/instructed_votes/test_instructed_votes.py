@@ -1,7 +1,5 @@
 """An instructed vote counts unless its member withdrew it, voted herself, was in the room or is still barred."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.instructed_votes.playing import Playing, play

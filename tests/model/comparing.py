@@ -1,7 +1,5 @@
 """Compare what Quorate shows with what the reference model predicts, at one point in a simulation run."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 from storage.facts import ItemKind

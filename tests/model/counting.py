@@ -1,7 +1,5 @@
 """How the three shipped committees count one vote, written from their terms of reference and not from Quorate."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from fractions import Fraction
 from math import ceil

@@ -1,7 +1,5 @@
 """Run Quorate's services synchronously on one in-memory database, which is rolled back for each sequence."""
 
-from __future__ import annotations
-
 import json
 import sqlite3
 import tempfile

@@ -1,7 +1,5 @@
 """Random episodes of committee business, biased towards close votes, ties, repeats and ratifications."""
 
-from __future__ import annotations
-
 from itertools import count
 from random import Random
 

@@ -1,7 +1,5 @@
 """Submit the forms for new business, and answer their questions truthfully."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 
 from bot.services.checks.fields import FieldErrors

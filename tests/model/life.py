@@ -3,8 +3,6 @@
 A step is a method marked `@step`, with plain arguments, so that a sequence can be printed, shrunk and replayed.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from datetime import datetime, timedelta
 from functools import wraps

@@ -1,7 +1,5 @@
 """The Hypothesis state machine. Each rule plays one episode of committee business."""
 
-from __future__ import annotations
-
 from collections import Counter
 from dataclasses import dataclass, field
 from random import Random

@@ -8,8 +8,6 @@ The terms of reference and docs/reference/budgets.md state the rules. Where no r
 no money, and the choice is marked "Not settled".
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable
 from dataclasses import dataclass, field
 from datetime import date

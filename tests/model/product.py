@@ -1,7 +1,5 @@
 """Set up the three shipped committees in Quorate, and read from it what the reference model predicts."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime, timedelta
 from functools import cache
 from typing import NamedTuple

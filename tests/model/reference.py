@@ -4,8 +4,6 @@ The model appends to plain lists and works every answer out from them when asked
 order, and changes nothing if it is not. A person is a name; the first holder of a seat is named after the seat.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field, replace
 from itertools import count, product
 

@@ -1,7 +1,5 @@
 """Print, replay and shrink a failing sequence."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass
 

@@ -53,5 +53,5 @@ def test_the_model_imports_nothing_from_the_product(name):
     nodes = list(ast.walk(ast.parse((FOLDER / name).read_text())))
     modules = {node.module for node in nodes if isinstance(node, ast.ImportFrom)}
     modules |= {alias.name for node in nodes if isinstance(node, ast.Import) for alias in node.names}
-    standard = {"__future__", "collections.abc", "dataclasses", "datetime", "fractions", "itertools", "math"}
+    standard = {"collections.abc", "dataclasses", "datetime", "fractions", "itertools", "math"}
     assert modules <= {*standard, "tests.model.counting", "tests.model.money"}

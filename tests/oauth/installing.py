@@ -1,7 +1,5 @@
 """Installs the app in the simulated workspaces, as an administrator would."""
 
-from __future__ import annotations
-
 import aiohttp
 from yarl import URL
 

@@ -1,7 +1,5 @@
 """Starting with `new,old` in QUORATE_KEY leaves no token that needs the old key."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

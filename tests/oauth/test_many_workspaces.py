@@ -1,7 +1,5 @@
 """One program for several workspaces: each is installed by its own people, and spoken to with its own token."""
 
-from __future__ import annotations
-
 import asyncio
 from dataclasses import replace
 from datetime import timedelta

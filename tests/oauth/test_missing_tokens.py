@@ -1,7 +1,5 @@
 """Workspaces whose token is missing, revoked or not renewed. None of them may affect another."""
 
-from __future__ import annotations
-
 import asyncio
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Enterprise Grid: new organisation-wide installations are refused, and existing ones keep working."""
 
-from __future__ import annotations
-
 import aiohttp
 import pytest
 

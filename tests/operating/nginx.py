@@ -1,7 +1,5 @@
 """Debian's nginx on loopback, with the manual's server block and the shipped configuration."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import shutil

@@ -1,7 +1,5 @@
 """Databases and disks in the states that an administrator meets, and a way to run a command on them."""
 
-from __future__ import annotations
-
 import asyncio
 import io
 import os

@@ -1,7 +1,5 @@
 """`quorate backup` keeps dated copies, and on PostgreSQL `quorate restore` swaps a database without losing the old one."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

@@ -1,7 +1,5 @@
 """How commands end when their output, their platform or their user stops them."""
 
-from __future__ import annotations
-
 import errno
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """In every state, each command gives the right result, or one clear line with nothing changed."""
 
-from __future__ import annotations
-
 import argparse
 import asyncio
 import shutil

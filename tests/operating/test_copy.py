@@ -1,7 +1,5 @@
 """`quorate copy` moves every row to PostgreSQL, or changes nothing."""
 
-from __future__ import annotations
-
 import asyncio
 import io
 import sqlite3

@@ -1,7 +1,5 @@
 """`quorate doctor` names what would bite later, each with its mend, and changes nothing."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from pathlib import Path
 from types import SimpleNamespace

@@ -1,7 +1,5 @@
 """`quorate doctor --live` against the simulator: each check passes, each can fail, and nothing is left behind."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 import signal

@@ -1,7 +1,5 @@
 """The self-test's check of forms and screens, against the simulator's `blocks.validate`."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import tempfile

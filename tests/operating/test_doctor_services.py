@@ -1,7 +1,5 @@
 """`quorate doctor` checks each OAuth installation, the mail login, the disk and the database's version."""
 
-from __future__ import annotations
-
 import asyncio
 import io
 import shutil

@@ -1,7 +1,5 @@
 """`deploy/quorate` gives a command the settings and database that the service has."""
 
-from __future__ import annotations
-
 import re
 import shutil
 

@@ -1,7 +1,5 @@
 """Installed like any other package, and far from its checkout, the command does what it does here."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import signal

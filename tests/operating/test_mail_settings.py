@@ -1,7 +1,5 @@
 """Letters go out through a mail server that is named whole, and in the open only on this machine."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.runtime.settings import SettingsError, read_settings

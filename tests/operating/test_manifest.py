@@ -1,7 +1,5 @@
 """The Slack app manifest, in every form that `quorate manifest` prints."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

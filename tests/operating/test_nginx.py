@@ -1,7 +1,5 @@
 """Quorate behind a real nginx: a member uses the shipped configuration, and the doctor names mistakes in others."""
 
-from __future__ import annotations
-
 import re
 
 import aiohttp

@@ -1,7 +1,5 @@
 """An administrator's tools: the version, backups, and settings read from files."""
 
-from __future__ import annotations
-
 import asyncio
 import sqlite3
 import threading

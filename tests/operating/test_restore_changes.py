@@ -1,7 +1,5 @@
 """A restore names each decision that had changed since the backup, and repeats the erasure of a person in full."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Channel, Choice, Ruling

@@ -1,7 +1,5 @@
 """`quorate restore` on SQLite checks first, and changes nothing if it fails."""
 
-from __future__ import annotations
-
 import errno
 import shutil
 import signal

@@ -1,7 +1,5 @@
 """A restore keeps the bar that its backup has, and tells those whose later changes it lost."""
 
-from __future__ import annotations
-
 from itertools import count
 
 import pytest

@@ -1,7 +1,5 @@
 """A restore keeps an open vote's safeguards, or tells people that they were lost."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.delivery import outbox

@@ -1,7 +1,5 @@
 """What a restore keeps in force, on SQLite and with pg_dump and pg_restore, beside a second workspace."""
 
-from __future__ import annotations
-
 import shutil
 from dataclasses import replace
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """A restore names each ruling that it lost, to the officers who may know of it."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from operator import itemgetter
 

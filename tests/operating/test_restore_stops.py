@@ -1,7 +1,5 @@
 """After a restore, lost bars, withdrawals and refusals apply, and other changed decisions wait for an officer."""
 
-from __future__ import annotations
-
 import io
 from contextlib import asynccontextmanager
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """APScheduler runs the table of jobs, survives their failures and stops cleanly."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from dataclasses import replace

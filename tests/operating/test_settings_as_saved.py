@@ -1,7 +1,5 @@
 """Settings mean the same however their file was saved, and whoever hands them over."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.runtime.settings import SettingsError, read_database_url, read_settings

@@ -1,7 +1,5 @@
 """A backup that `pg_restore` loaded is not served until the restore is finished. No other kind of copy is refused."""
 
-from __future__ import annotations
-
 import asyncio
 import shutil
 import subprocess

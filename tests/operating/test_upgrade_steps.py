@@ -1,7 +1,5 @@
 """Data from an earlier release is upgraded once, whatever interrupts it."""
 
-from __future__ import annotations
-
 import asyncio
 from functools import partial
 from importlib import import_module

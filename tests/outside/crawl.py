@@ -1,7 +1,5 @@
 """Walks the web page: presses each kind of button once, and submits each form with its required answers."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections import deque

@@ -1,7 +1,5 @@
 """Browsers, changes of address and linked Slack accounts, and what erasure, restore and clean-up do to them."""
 
-from __future__ import annotations
-
 import secrets
 from dataclasses import replace
 from datetime import timedelta

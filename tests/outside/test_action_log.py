@@ -1,7 +1,5 @@
 """Earlier actions are ticked off on the web page too, where a tick is sent only with the next press."""
 
-from __future__ import annotations
-
 from tests.support.outside.pages import demo, sign_in_as
 from tests.support.stories.meetings.earlier_actions import count_closed, reach_matters_arising, start_with_actions
 from tests.support.stories.meetings.running import LEAD

@@ -1,7 +1,5 @@
 """A member without Slack sends apologies on the web page."""
 
-from __future__ import annotations
-
 from bot.services.participants.meeting_roles import load_meeting
 from bot.services.shared_writes.sittings import store_presence
 from storage.facts import PresenceState

@@ -1,7 +1,5 @@
 """An emailed calendar invitation follows its reader: it is cancelled when they are no longer invited."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

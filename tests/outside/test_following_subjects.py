@@ -1,7 +1,5 @@
 """Messages follow their decision or meeting through real delivery, and a redraw never sends or shows anything new."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """An email can't be taken back, so news that a decision was replaced waits for the motion that replaced it."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.delivery import mail_server, outbox

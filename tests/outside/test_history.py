@@ -1,7 +1,5 @@
 """Each page has an address, a form goes on from page to page, and Back and Reload repeat nothing."""
 
-from __future__ import annotations
-
 import os
 from dataclasses import replace
 from datetime import datetime, timedelta

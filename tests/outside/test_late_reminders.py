@@ -1,7 +1,5 @@
 """Which reminders are sent after an outage or an upgrade, in Slack and by email. The clock starts on Tue 24 Nov, 9am."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 from unittest.mock import patch
 from zoneinfo import ZoneInfo

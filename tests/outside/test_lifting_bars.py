@@ -1,7 +1,5 @@
 """Someone who rules on an interest is asked by email to lift its bar, and answers on the web page."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """The web page has no script to add a box, so one box takes the whole of an item's notes."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from tests.support.outside.pages import demo, sign_in_as

@@ -1,7 +1,5 @@
 """What people without Slack are emailed, what they are not, and what happens when the mail server fails."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from dataclasses import replace

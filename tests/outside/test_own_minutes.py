@@ -1,7 +1,5 @@
 """A member without Slack downloads the secretary's own minutes from the web page."""
 
-from __future__ import annotations
-
 import re
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """Security rules 7 to 9 and 15: the page accepts only what it offered, and shows only what the reader may see."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.demo import app as demo_command

@@ -1,7 +1,5 @@
 """A member without Slack downloads an uploaded paper and the pack from the web page."""
 
-from __future__ import annotations
-
 import io
 
 import pytest

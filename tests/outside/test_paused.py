@@ -1,7 +1,5 @@
 """The web page shows nothing of a committee that is on hold after a restore, except to its officers."""
 
-from __future__ import annotations
-
 from tests.support.operating.restoring import accept, hold
 from tests.support.outside.pages import demo, sign_in_as
 from tests.support.stories.forms import read_store

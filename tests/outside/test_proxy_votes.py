@@ -1,7 +1,5 @@
 """A member without Slack lodges a proxy vote on the web page."""
 
-from __future__ import annotations
-
 from bot.services.agenda.items import set_title
 from bot.services.participants.meeting_roles import load_meeting
 from bot.services.shared_writes.meeting_messages import tell_at

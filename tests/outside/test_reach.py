@@ -1,7 +1,5 @@
 """Everything that someone without Slack may do is reached by buttons, and every press shows what came of it."""
 
-from __future__ import annotations
-
 import re
 from unittest.mock import Mock
 

@@ -1,7 +1,5 @@
 """The acts that need other terms or another history are reached from Home or an email too, and are recorded."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections import deque

@@ -1,7 +1,5 @@
 """Every message and form that the views can make is rendered as HTML, with the same words and no markup from users."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

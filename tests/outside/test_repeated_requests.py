@@ -1,7 +1,5 @@
 """No one has two live requests, or two confirmations, for one act."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 from datetime import timedelta

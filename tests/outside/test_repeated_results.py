@@ -1,7 +1,5 @@
 """After a meeting, a result is posted and emailed once for each change, and never if it is unchanged."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.delivery import mail_server, outbox

@@ -1,7 +1,5 @@
 """The page records what Slack would, follows a meeting, and gives a mail scanner nothing to act on."""
 
-from __future__ import annotations
-
 import json
 import re
 from datetime import datetime

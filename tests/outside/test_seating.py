@@ -1,7 +1,5 @@
 """Seating someone who has no Slack account, choosing them in Slack's forms, and naming them in Slack's messages."""
 
-from __future__ import annotations
-
 import json
 from datetime import timedelta
 from types import SimpleNamespace

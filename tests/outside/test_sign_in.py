@@ -1,7 +1,5 @@
 """Security rules 1 to 6: links carry no authority, and a browser is let in only by a code."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from base64 import urlsafe_b64decode

@@ -1,7 +1,5 @@
 """A member can leave the page to read their code, and come back by any link."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A signatory outside Slack signs by email, and the secretary is told about one who can't."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.jobs.periodic import report_signatory_contacts

@@ -1,7 +1,5 @@
 """The signatory's web page gives today's balance."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.services.decisions.budgets import EnterBudget, MoveSpending, enter_budget, move_spending

@@ -1,7 +1,5 @@
 """An action, a proxy vote, an absence and a late item each have one live message."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from datetime import timedelta
 

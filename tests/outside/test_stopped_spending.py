@@ -1,7 +1,5 @@
 """A member by email gets one email when spending must stop, and one when it may resume."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.delivery import mail_server, outbox

@@ -3,8 +3,6 @@
 Two instances of Quorate share the database, and answer her requests in turn. The Welsh run uses Socket Mode.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from contextlib import AsyncExitStack

@@ -1,7 +1,5 @@
 """Someone who takes part by email gets one welcome, and a signatory sees the links to papers."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.delivery import mail_server, outbox

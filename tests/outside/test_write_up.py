@@ -1,7 +1,5 @@
 """A write-up on the web page has the same agenda, forms and closing question as in Slack."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 from tests.support.outside.pages import demo, sign_in_as

@@ -1,7 +1,5 @@
 """Words by which stored rows and log lines are found again: what a released version wrote stays what it was called."""
 
-from __future__ import annotations
-
 import ast
 from pathlib import Path
 

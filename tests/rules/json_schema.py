@@ -1,7 +1,5 @@
 """A small JSON Schema validator: the keywords that our schema uses, and an error for any other."""
 
-from __future__ import annotations
-
 import re
 
 IGNORED = {"$schema", "$defs", "title", "description", "default"}

@@ -1,7 +1,5 @@
 """Convert a written test case into the facts that the running service would have stored for it."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 
 from bot.rules.decision.participation import Missed, find_lapses

@@ -3,8 +3,6 @@
 Run `python -m tests.rules.mutate [MODULE[:LINE] ...]`. `mutants.md` lists the survivors and explains each.
 """
 
-from __future__ import annotations
-
 import importlib
 import os
 import re

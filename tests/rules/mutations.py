@@ -1,7 +1,5 @@
 """Generate the mutations of a rules module: a different operator, a different constant or a dropped operand."""
 
-from __future__ import annotations
-
 import ast
 import copy
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Regenerate the manual's pictures: `python -m tests.screenshots FOLDER`."""
 
-from __future__ import annotations
-
 import asyncio
 import shutil
 import sys

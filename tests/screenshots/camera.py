@@ -1,7 +1,5 @@
 """Photograph one message or form of the demo, as a given person sees it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from playwright.async_api import expect

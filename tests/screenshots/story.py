@@ -1,7 +1,5 @@
 """The example that the guides follow: the demo's vote, the meeting that ratifies it, and that meeting's minutes."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from tests.screenshots.camera import Camera

@@ -1,7 +1,5 @@
 """Acts on a body, such as appointments and changes of terms or channel, for the permission table test."""
 
-from __future__ import annotations
-
 from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.bodies.channels import MoveBody, move_body
 from bot.services.bodies.erasure import Erase, erase

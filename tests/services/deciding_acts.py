@@ -1,7 +1,5 @@
 """Acts related to a vote, for the permission table test, in bodies whose terms allow all of them."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from datetime import UTC, datetime
 

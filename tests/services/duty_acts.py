@@ -1,7 +1,5 @@
 """Acts on duties, for the permission table test."""
 
-from __future__ import annotations
-
 from bot.services.duties.marking_done import SayDutyDone, TakeBackDuty, say_duty_done, take_back_duty
 from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY
 

@@ -1,7 +1,5 @@
 """Acts on interests, for the permission table test."""
 
-from __future__ import annotations
-
 from bot.rules.terms.interests import Confirms
 from bot.services.interests.confirmations import ConfirmYearly, confirm_yearly
 from bot.services.interests.declarations import ChangeInterest, DeclareInterest, change_interest, declare_interest

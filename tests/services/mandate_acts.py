@@ -1,7 +1,5 @@
 """Acts on standing alternates and proxies, for the permission table test."""
 
-from __future__ import annotations
-
 from bot.services.alternates.at_meetings import AnswerReturn, AskToReturn, answer_return, ask_to_return
 from bot.services.alternates.chairs_deputy import (
     AnswerProposedDeputy,

@@ -1,7 +1,5 @@
 """Slack notifies no one of an edit, so someone who is asked again gets a new message, and only it has the buttons."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Channel

@@ -1,7 +1,5 @@
 """A service only logs its facts. Results, requests, agendas and cover follow, except where nothing may."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

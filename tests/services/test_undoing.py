@@ -1,7 +1,5 @@
 """Each test makes a slip, sees its effect and puts it right. `tests/ways_back/acts.py` names them."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

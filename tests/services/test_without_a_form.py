@@ -1,7 +1,5 @@
 """A command with no form to ask in, such as a seconded vote, is not stopped by the questions that a form asks."""
 
-from __future__ import annotations
-
 from bot.services.console.starting import StartMeeting, start_meeting
 from tests.services.decisions.helpers.replacing import BID, STOCK, get_state, leave_waiting, read
 from tests.services.decisions.helpers.rescinding import RESCIND

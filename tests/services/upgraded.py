@@ -1,7 +1,5 @@
 """Make a world look as if an earlier release had recorded everything so far."""
 
-from __future__ import annotations
-
 from sqlalchemy import bindparam, update
 
 from storage import tables as t

@@ -3,8 +3,6 @@
 `surfaces` renders what people see, and `status_words` reads it. Quorate is never asked for a status.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field

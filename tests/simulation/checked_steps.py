@@ -1,7 +1,5 @@
 """Take one step at a time in the simulator, wait for its effects, and check them."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import logging

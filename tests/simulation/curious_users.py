@@ -1,7 +1,5 @@
 """The explorer's users: every kind of person in one committee. This decides who acts next, and where they start."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """Known faults that the explorer reports without failing. Remove each entry when its fault is fixed."""
 
-from __future__ import annotations
-
 import re
 
 from tests.simulation.checked_steps import Fault

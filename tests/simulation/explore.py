@@ -1,7 +1,5 @@
 """Explore Quorate's screens at random, and report the faults found and the actions and forms reached."""
 
-from __future__ import annotations
-
 import argparse
 import multiprocessing
 import os

@@ -1,7 +1,5 @@
 """At the end of a sequence, finish what is waiting, using only the messages and tasks that people were given."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from tests.simulation.checked_steps import NO_PERMISSION

@@ -1,7 +1,5 @@
 """Fill in any form by reading its fields, and correct it by reading its errors."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence
 from datetime import timedelta

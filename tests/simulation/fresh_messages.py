@@ -1,7 +1,5 @@
 """Check that every message that was sent about a decision or a meeting equals a fresh rendering."""
 
-from __future__ import annotations
-
 import json
 from contextlib import ExitStack
 from datetime import datetime

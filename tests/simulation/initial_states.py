@@ -1,7 +1,5 @@
 """Starting conditions for a simulation run: randomly extended terms, and optionally a meeting in progress."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from copy import deepcopy
 from functools import cache

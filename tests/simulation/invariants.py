@@ -1,7 +1,5 @@
 """The invariants that must hold after every simulation run, whatever users did and whatever failed."""
 
-from __future__ import annotations
-
 import asyncio
 import io
 import re

@@ -4,8 +4,6 @@
 `$item`, so a list of several has only its first entry.
 """
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from random import Random

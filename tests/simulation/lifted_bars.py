@@ -1,7 +1,5 @@
 """Check that a bar is lifted only by someone who may rule on it. The name that is stored with a ruling is ignored."""
 
-from __future__ import annotations
-
 import json
 import sqlite3
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """What the explorer has learnt so far, which it carries from one sequence to the next."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """A committee on each of the four general models, which the explorer adds to the demo's."""
 
-from __future__ import annotations
-
 from contextlib import AbstractContextManager
 from typing import Any
 from unittest.mock import patch

@@ -4,8 +4,6 @@ It reads what people submitted or answered, and whether that was accepted. From 
 identifies the business, and its dates. It reads no stored row and imports no rule, so it can disagree with both.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable

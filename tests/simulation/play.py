@@ -3,8 +3,6 @@
 Run `python -m tests.simulation.play SEED` to print a run's actions and any problems found.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import sys

@@ -1,7 +1,5 @@
 """Simulated users who click, type and fill in forms at random, mostly sensibly and sometimes with nonsense."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter
 from collections.abc import Callable

@@ -3,8 +3,6 @@
 Time passes only when every task is waiting, so a busy machine can't cause a timeout or change the order of events.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import random

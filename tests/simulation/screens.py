@@ -1,7 +1,5 @@
 """Read the simulator's screens: the buttons on them, and which of them are new."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Where an explorer's sequence starts: terms that may have further rules, and some business already under way."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from copy import deepcopy
 from datetime import timedelta

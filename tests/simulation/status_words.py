@@ -3,8 +3,6 @@
 The phrases are written out here, and nothing is imported from Quorate, so that a wrong status can't confirm itself.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """Collect what each screen and newly made file says about a decision, by rendering it in English and reading it."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator, Sequence

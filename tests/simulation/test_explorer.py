@@ -1,7 +1,5 @@
 """Each of the explorer's checks passes correct behaviour, and catches a planted fault. The steps are fixed."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 from random import Random

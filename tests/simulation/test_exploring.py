@@ -1,7 +1,5 @@
 """A seeded run of the explorer in each supplied committee finds no unexpected fault, and a seed repeats exactly."""
 
-from __future__ import annotations
-
 import sqlite3
 from contextlib import closing
 

@@ -1,7 +1,5 @@
 """What lives of the whole bot have shown, each reduced to the few steps that bring it about."""
 
-from __future__ import annotations
-
 import asyncio
 from datetime import timedelta
 

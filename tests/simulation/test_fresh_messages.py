@@ -1,7 +1,5 @@
 """The check on sent messages passes correct behaviour, and catches a change that its messages do not follow."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from unittest.mock import patch
 

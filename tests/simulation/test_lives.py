@@ -1,7 +1,5 @@
 """Seeded simulation runs of the whole bot, with the invariants checked after each. `QUORATE_PROOFS=all` makes 10,000."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 from collections import Counter

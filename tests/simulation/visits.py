@@ -1,7 +1,5 @@
 """One person's visit: it starts from a command, Home or a message, and follows the screens wherever they lead."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Helpers that queue, claim and drain outbox messages."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest_asyncio

@@ -1,6 +1,4 @@
 # ruff: noqa: S608 - the SQL is the tests' own
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

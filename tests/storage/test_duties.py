@@ -1,7 +1,5 @@
 """What was said of duties: one standing word for each, taken back and said again, and never seen from elsewhere."""
 
-from __future__ import annotations
-
 from datetime import date
 
 import pytest

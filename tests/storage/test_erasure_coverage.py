@@ -1,7 +1,5 @@
 """Erasing covers every text column, unless that column is excused with a reason."""
 
-from __future__ import annotations
-
 from itertools import chain
 
 from sqlalchemy import String

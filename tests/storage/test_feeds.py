@@ -1,7 +1,5 @@
 """Private addresses of calendars: one of a kind a person, found by id alone, never in two workspaces."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

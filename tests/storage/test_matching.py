@@ -1,7 +1,5 @@
 """Which text an erasure matches."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

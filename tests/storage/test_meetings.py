@@ -1,8 +1,6 @@
 # ruff: noqa: S608 - the SQL is the tests' own
 """What is kept of meetings: who was there and what was put to them is only added to."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing

@@ -1,7 +1,5 @@
 """What people had decided and said before a revision means the same after it."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 import pytest

@@ -1,7 +1,5 @@
 """The second workspace that every test here runs beside, and the writes most likely to reach into it."""
 
-from __future__ import annotations
-
 import pytest
 
 from storage.facts.installed import Installed

@@ -1,7 +1,5 @@
 """A card that is to be drawn anew is sent once, however many ask for it, and says what holds then."""
 
-from __future__ import annotations
-
 import asyncio
 
 from tests.storage.posting import claim, drain, post, posting

@@ -1,7 +1,5 @@
 """Today's code opens the databases of every released version without losing or changing a row."""
 
-from __future__ import annotations
-
 from hashlib import sha256
 
 import pytest

@@ -3,8 +3,6 @@
 The facts follow from the story in `released/fen.py`.
 """
 
-from __future__ import annotations
-
 import asyncio
 from datetime import UTC, datetime
 

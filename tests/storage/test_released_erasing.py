@@ -1,7 +1,5 @@
 """Everything that people typed into a released version can be erased, from every table that copied it."""
 
-from __future__ import annotations
-
 import io
 import json
 from datetime import UTC, datetime

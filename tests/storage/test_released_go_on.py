@@ -1,7 +1,5 @@
 """Today's services finish the business that was open when a released version stopped, and read what it stored."""
 
-from __future__ import annotations
-
 import io
 import json
 from dataclasses import fields, is_dataclass

@@ -1,7 +1,5 @@
 """The upgrade links the votes and agenda items of released databases into matters, with their rulings."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.cli.doctor.records import check_rulings

@@ -3,8 +3,6 @@
 The figures follow from the story in `released/coast.py`. Spending needs 9 of 12, or 9 of 11 (clause 3.2.4).
 """
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

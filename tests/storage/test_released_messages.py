@@ -1,7 +1,5 @@
 """Messages that an earlier release posted follow their meeting too."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

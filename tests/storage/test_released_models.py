@@ -1,7 +1,5 @@
 """The models that each release's committees adopted are recognised, so that they are offered later changes."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

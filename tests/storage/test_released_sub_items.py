@@ -4,8 +4,6 @@ The cluster's spending needs three quarters of those who may vote (clause 3.2.4)
 bids", the pharmacist must withdraw (clause 3.2.7) and the dentist has a proxy vote against (clause 3.2.2).
 """
 
-from __future__ import annotations
-
 import asyncio
 from datetime import UTC, datetime, timedelta
 

@@ -1,7 +1,5 @@
 """The inbox builds a result's adapter on first use, so a class that it can't store would otherwise fail only then."""
 
-from __future__ import annotations
-
 from pydantic import TypeAdapter
 
 from bot import app

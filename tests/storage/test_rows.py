@@ -1,7 +1,5 @@
 """What every stored row promises to services, although it is a SQLModel model."""
 
-from __future__ import annotations
-
 import pickle
 from dataclasses import asdict, dataclass, replace
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """What was said, the steps taken and the votes taken down: the database keeps them as they were first written."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Capacity, Choice

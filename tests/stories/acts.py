@@ -1,7 +1,5 @@
 """Write a browser story as a table of steps, each performed by a user in the simulator's page."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING

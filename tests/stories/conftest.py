@@ -1,7 +1,5 @@
 """Fixtures for stories: a demo for each test, and browser windows on it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -3,8 +3,6 @@
 Each has its own names, a vacancy, two people from one profession, someone with two roles and someone outside Slack.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 CHAIR, OUTSIDER = "Nia Rees", "Olwen Pugh"

@@ -1,7 +1,5 @@
 """Record the commands, button clicks and form submissions that reach the bot during a story."""
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 from typing import TYPE_CHECKING
 

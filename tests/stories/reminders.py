@@ -1,7 +1,5 @@
 """Send a member the digest and the reminder about the demo's open vote, and press buttons on them."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from storage.facts import Act, ActionPoint

@@ -1,7 +1,5 @@
 """The steps of the main browser story while the vote is open."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 

@@ -1,7 +1,5 @@
 """A deputy for some days, a free proxy for a period, and who acts for whom: through Slack's protocol, by its API."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.simulated import list_dms

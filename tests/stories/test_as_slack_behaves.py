@@ -1,7 +1,5 @@
 """Private answers, forms and messages, where Slack does something that is easy to overlook."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.demo.simulator.workspace import triggers

@@ -1,7 +1,5 @@
 """The "I'm away" form: every way in opens the same form and stores the same result."""
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A body is set up in the form, activated by a second person, and its people, terms and channel change."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A body keeps on deciding when something happens to its channel or its card."""
 
-from __future__ import annotations
-
 import pytest
 
 from storage.facts.acts import Outbox

@@ -1,7 +1,5 @@
 """With budgets for two years, each form offers both, and Download asks for a financial year."""
 
-from __future__ import annotations
-
 from tests.support.simulated import list_dms
 from tests.support.stories.meetings.running import GP, LEAD, SECRETARY, begun, console, workspace
 from tests.support.stories.workspace import CHANNEL

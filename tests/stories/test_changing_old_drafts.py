@@ -1,7 +1,5 @@
 """A running committee finishes a change of rules that it began as an interview, and keeps its people."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.editing.edit import list_unset

@@ -1,7 +1,5 @@
 """A form that can't be undone first says what it will do, and records nothing until that is confirmed."""
 
-from __future__ import annotations
-
 from bot.services.agenda.adding_items import AddItem, add_item
 from bot.services.bodies.appointments import Appoint, EndAppointment
 from bot.services.bodies.handovers import change_places

@@ -1,7 +1,5 @@
 """Three people follow the self-test's checklist from an empty workspace, by the labels that it quotes."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from zoneinfo import ZoneInfo
 

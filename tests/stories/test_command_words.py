@@ -1,7 +1,5 @@
 """Words after a command reach its form, through any chooser, and never act by themselves."""
 
-from __future__ import annotations
-
 from tests.stories.deciding.talks import answered, opens
 from tests.stories.helpers.new_decision import LEAD, MEMBER, find_decision, follow, list_buttons, workspace
 from tests.support.stories.forms import list_fields, read_page, read_store, submit

@@ -1,7 +1,5 @@
 """Comments reach exactly those whom the form named, and results and requests link to the card."""
 
-from __future__ import annotations
-
 import json
 import re
 from unittest.mock import patch

@@ -1,7 +1,5 @@
 """A committee's page and the decision log's search, in Slack."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """What a member, their deputy or proxy and the officers read as cover is asked for, answered and ended."""
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 
 import pytest

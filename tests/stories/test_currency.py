@@ -1,7 +1,5 @@
 """The currency is chosen on "Your rules", and every screen then uses it."""
 
-from __future__ import annotations
-
 from bot.services.decisions.budgets import EnterBudget, enter_budget
 from bot.services.setup.activation import terms_of
 from storage.facts import Act

@@ -1,7 +1,5 @@
 """Every entry point opens the one "Declare an interest" form, and an interest in an open vote reaches the Chair."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

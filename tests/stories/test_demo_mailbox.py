@@ -1,7 +1,5 @@
 """The demo's mailbox, and its dentist who has no Slack account."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """The menu in a vote's Details, and the forms that it opens."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.views.components.blocks import button, more_menu

@@ -1,7 +1,5 @@
 """A ruling follows its matter to the next vote, where the Lead can change it with a reason."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Erasing in Slack: the preview, and what is left in the messages and the database afterwards."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 

@@ -1,7 +1,5 @@
 """A vote leaves a member one message, and by default its result only if the channel would not tell them."""
 
-from __future__ import annotations
-
 from tests.support.simulated import list_dms
 from tests.support.stories.one_status import LEAD, with_story
 from tests.support.stories.workspace import CHANNEL, shown

@@ -1,7 +1,5 @@
 """A member finds deputies on Home, and a secretary is told where to record one."""
 
-from __future__ import annotations
-
 from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
 
 

@@ -1,7 +1,5 @@
 """A Chair who has left is refused clearly by the screens that they still have open."""
 
-from __future__ import annotations
-
 from bot.services.bodies.holders import leave
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from tests.support.outside.seating import write

@@ -1,7 +1,5 @@
 """Bad input from people is answered in the form, at the field; nothing is lost and nobody is paged."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 

@@ -1,7 +1,5 @@
 """What people also do on the page: click twice, use keys alone, open two windows, vote on a bad day."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

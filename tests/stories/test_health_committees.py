@@ -4,8 +4,6 @@ An answer is a field that the secretary fills in or changes. The pasted list is 
 A preset that she accepts is not an answer, and nor is an optional field that she skips, or a button.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """At a meeting nobody is passed over: neither who has not voted, nor who is said to have agreed."""
 
-from __future__ import annotations
-
 from tests.support.stories.meetings.running import GP, LEAD, begun, console, workspace
 from tests.support.stories.workspace import CHANNEL
 

@@ -1,7 +1,5 @@
 """Help by role, the words that people try as commands, and typing in the Messages tab."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """Home through Slack's API: each button opens its task, and the pages behind Admin."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

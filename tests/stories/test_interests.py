@@ -1,7 +1,5 @@
 """Interests as people live them: declared once, remembered where a decision names them, confirmed once a year."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """The partnership's secretary defers an item because a member lacks authority (clause 5.2)."""
 
-from __future__ import annotations
-
 from tests.stories.helpers.one_status import PMG, read_messages, start_meeting
 from tests.support.stories.console import Console
 from tests.support.stories.one_status import SECRETARY, Story, with_story

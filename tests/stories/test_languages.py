@@ -1,7 +1,5 @@
 """Each person reads their own language, and the channel what its body has set, from the first tap to the result."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, shown

@@ -1,7 +1,5 @@
 """An answer to a form or a button that stays in Slack must not keep the words of business that is hidden or erased."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.agenda.adding_items import LeaveOut, leave_out

@@ -1,7 +1,5 @@
 """A school pastes its own list of governors, and the rules are fitted to it."""
 
-from __future__ import annotations
-
 from bot.rules.terms.reading import read_terms
 from tests.support.imports.ticks import tick
 from tests.support.stories.body_set_up import GENERAL, start_setup, workspace

@@ -1,7 +1,5 @@
 """A member can withdraw a mistaken interest after its temporary receipt has gone."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Slack shows at most three modals, so whatever is opened from the third takes its place."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 import pytest

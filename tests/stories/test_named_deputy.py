@@ -1,7 +1,5 @@
 """A member names a deputy, goes away, replaces a vote and comes back: in Slack, and on the web page."""
 
-from __future__ import annotations
-
 from bot.services.meetings.attendance import guest_key
 from bot.services.participants.attendance import load_attendance_list
 from tests.stories.helpers.away import CHAIR, DEPUTY, HOLDER, MEMBER, away

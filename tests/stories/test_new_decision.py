@@ -1,7 +1,5 @@
 """Every entry point to "New decision" reaches the same forms, and stores the same decision."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.rules.facts.record import Channel

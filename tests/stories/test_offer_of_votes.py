@@ -1,7 +1,5 @@
 """A committee whose majority counts heads takes up the offer to count votes, in Slack."""
 
-from __future__ import annotations
-
 from bot.services.bodies.terms import NewVersion, add_version
 from bot.services.setup.terms_updates import OfferTerms, offer_terms
 from tests.support.rules.editing.editing import change, load

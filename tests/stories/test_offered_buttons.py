@@ -1,7 +1,5 @@
 """A private screen offers a button only to someone whom its service will accept."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.services.briefs.meeting_lists import MeetingsQuery, meetings_listed

@@ -1,7 +1,5 @@
 """A draft that an earlier version began by asking questions opens on "Your rules", with its answers."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.editing.edit import list_unset

@@ -5,8 +5,6 @@ is ratified at the next one (3.2.6), but a chair's action is not (3.2.8). In the
 may have to approve a decision (clause 4).
 """
 
-from __future__ import annotations
-
 from tests.simulation.surfaces import read_email
 from tests.stories.helpers.one_status import (
     CLINIC,

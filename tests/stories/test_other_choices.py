@@ -1,7 +1,5 @@
 """Another body is chosen in an open form, and other choices with it: what the form shows as chosen is what is sent."""
 
-from __future__ import annotations
-
 from tests.support.stories.body_set_up import GENERAL, workspace
 
 __all__ = ["workspace"]

@@ -1,7 +1,5 @@
 """A button or form that Quorate doesn't know says that it is out of date, and never looks as if it had worked."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.views.components import form

@@ -1,7 +1,5 @@
 """A meeting is written up after a vote has replaced one of its motions."""
 
-from __future__ import annotations
-
 from tests.stories.helpers.one_status import NINE, add_budget, carry, start_meeting
 from tests.support.stories.one_status import LEAD, SECRETARY, with_story
 from tests.support.stories.workspace import CHANNEL

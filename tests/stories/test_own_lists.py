@@ -1,7 +1,5 @@
 """A planning group and a partnership are each set up from their own list, and their minutes use its titles."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

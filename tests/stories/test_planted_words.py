@@ -1,7 +1,5 @@
 """Each kind of confidential text has its own word. None may last in Slack, or reach someone who may not read it."""
 
-from __future__ import annotations
-
 import asyncio
 import io
 import json

@@ -1,7 +1,5 @@
 """What someone learns who may not vote on a proposal, or may not read it."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """A member who will miss a meeting of the cluster votes on its items by proxy (clause 3.2.2)."""
 
-from __future__ import annotations
-
 from tests.support.simulated import list_dms
 from tests.support.stories.console import Console
 from tests.support.stories.one_status import SECRETARY, SIGNATORY, Story, with_story

@@ -1,7 +1,5 @@
 """After a meeting that no one ran in Quorate, the Chair says what became of a decision that awaits ratification."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """The partners split on one motion under an item and agree another, through the screens (clause 4.3)."""
 
-from __future__ import annotations
-
 from tests.stories.helpers.one_status import PMG, PMG_CHAIR, start_meeting
 from tests.support.stories.one_status import SECRETARY, with_story
 from tests.support.stories.workspace import shown

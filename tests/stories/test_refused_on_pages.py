@@ -1,7 +1,5 @@
 """Why nothing was recorded of a tap on a page about a meeting is told once: there, or in a message if it was closed."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 import pytest

@@ -1,7 +1,5 @@
 """A Chair who is replaced during a confidential vote loses their copy of it."""
 
-from __future__ import annotations
-
 from tests.support.simulated import list_dms
 from tests.support.stories.meetings.running import GP, GUEST, LEAD, SECRETARY, console, workspace
 from tests.support.stories.workspace import CHANNEL, shown

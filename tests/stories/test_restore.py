@@ -1,7 +1,5 @@
 """What members see in Slack after a restore, on SQLite and with pg_dump and pg_restore."""
 
-from __future__ import annotations
-
 import asyncio
 import sqlite3
 from contextlib import AsyncExitStack, closing

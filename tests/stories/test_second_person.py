@@ -1,7 +1,5 @@
 """The Chair checks rules from an interview against the committee's document, in Slack and on the web page."""
 
-from __future__ import annotations
-
 import json
 
 from bot.services.bodies.profiles import give_address

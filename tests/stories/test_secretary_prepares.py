@@ -4,8 +4,6 @@ In the cluster, only the Lead starts a vote between meetings (clause 3.2.6) or c
 days' notice. A quorum is half of the twelve members, including the Lead or a nominated deputy (2.1 and 3.1.1).
 """
 
-from __future__ import annotations
-
 from tests.support.simulated import list_dms
 from tests.support.stories.console import Console
 from tests.support.stories.one_status import LEAD, LONDON, SECRETARY, SIGNATORY, Story, download_log_row, with_story

@@ -1,7 +1,5 @@
 """Set-up says what goes unchecked, needs only the details that results depend on, and lets them be corrected."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.stories.body_set_up import GENERAL, open_details, send_for_activation, start_setup, workspace

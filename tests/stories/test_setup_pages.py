@@ -1,7 +1,5 @@
 """Long set-up steps are split into pages, and moving between them loses nothing."""
 
-from __future__ import annotations
-
 from bot.views.bodies import setup
 from tests.stories.helpers.setup_pages import DATES, USER
 from tests.support.services.bodies.interviewed import hall

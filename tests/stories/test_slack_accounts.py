@@ -1,7 +1,5 @@
 """People who join the workspace, Slack Connect partners, and the app's Messages tab."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

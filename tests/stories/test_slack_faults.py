@@ -1,7 +1,5 @@
 """Bad days between Slack and the bot: doubled and reordered taps, lost answers, refusals, a card somebody deleted."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from collections import Counter

@@ -1,7 +1,5 @@
 """A form that opens after Quorate has had to answer Slack is a fault only if it never opens."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

@@ -1,7 +1,5 @@
 """A secretary adds business with its own majority and a role to the quorum, and every form then asks for the type."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from tests.support.stories.body_set_up import workspace

@@ -1,7 +1,5 @@
 """The main job, whole, through Slack's protocol: a remote financial decision from opening to ratification."""
 
-from __future__ import annotations
-
 import asyncio
 import io
 

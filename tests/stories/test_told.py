@@ -1,7 +1,5 @@
 """No act without a story in the browser: what people can do in Slack is held against what the stories do."""
 
-from __future__ import annotations
-
 import ast
 from functools import cache
 from itertools import chain

@@ -1,7 +1,5 @@
 """The demo's guide follows what was recorded, even if the visitor does not do as told."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from unittest.mock import AsyncMock, Mock
 

@@ -1,7 +1,5 @@
 """Set-up asks which vote someone casts, if their two roles would give them two organisations' votes."""
 
-from __future__ import annotations
-
 import asyncio
 
 from bot.rules.terms.offices import list_own_seats

@@ -1,7 +1,5 @@
 """Every entry point to a vote stores the same vote."""
 
-from __future__ import annotations
-
 from bot.rules.facts.record import Capacity, Choice
 from tests.stories.reminders import REQUEST, open_vote_from_digest, send_digest, send_reminder
 from tests.support.storage.looking import list_open_decisions

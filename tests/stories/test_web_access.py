@@ -1,7 +1,5 @@
 """A member changes his address, moves from email to Slack and back, and his officers look after his browsers."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Rules are set up and changed on one page, one at a time, whatever they came from."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

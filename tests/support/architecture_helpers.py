@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 CALLED = {
     "chat_postMessage": "chat:write", "chat_update": "chat:write", "chat_postEphemeral": "chat:write",
     "conversations_open": "im:write", "conversations_info": {"channels:read", "groups:read"}, "users_info": "users:read", "users_list": "users:read",

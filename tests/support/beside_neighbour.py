@@ -1,7 +1,5 @@
 """The fixture that runs a test beside the second workspace of `tests/support/neighbour.py`, and fails it if that changes."""
 
-from __future__ import annotations
-
 from functools import cache, wraps
 
 import pytest

@@ -1,7 +1,5 @@
 """The Chromium that browser tests use."""
 
-from __future__ import annotations
-
 import os
 import shutil
 

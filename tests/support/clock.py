@@ -3,8 +3,6 @@
 Stories and service tests set their own dates. Time still passes, because only the clock's offset is set.
 """
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 
 import pytest

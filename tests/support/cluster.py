@@ -1,7 +1,5 @@
 """A cluster with its twelve members and a financial decision open for votes, for tests that start from there."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from pathlib import Path
 

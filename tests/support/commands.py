@@ -1,7 +1,5 @@
 """Run the `quorate` command in a process of its own, as a user would."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import subprocess

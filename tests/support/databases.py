@@ -1,7 +1,5 @@
 """A fresh database for each test: a SQLite file, or a database on a PostgreSQL server that lives as long as the run."""
 
-from __future__ import annotations
-
 import atexit
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Read the types of audit event from the source."""
 
-from __future__ import annotations
-
 import ast
 import re
 from functools import cache

@@ -1,7 +1,5 @@
 """Decorators that run one test on many examples."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from functools import wraps
 from inspect import signature

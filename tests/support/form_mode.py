@@ -1,7 +1,5 @@
 """Build commands in the mode that the forms use, and answer the questions that follow."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from bot.services.checks.fields import FieldErrors

@@ -1,7 +1,5 @@
 """Follows the demo's guide from the first vote to ratification, through the routes that the demo's page uses."""
 
-from __future__ import annotations
-
 import json
 import time
 from urllib.request import Request, urlopen

@@ -1,7 +1,5 @@
 """Hold back traffic between the simulator and the bot, so that a test decides the order and the machine's speed doesn't."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import contextmanager
 from unittest.mock import patch

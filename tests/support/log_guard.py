@@ -7,8 +7,6 @@ event: `@pytest.mark.provokes("incident")`. With `only="some text"`, the fault's
 Faults are appended to a file, so that bots in other processes can report theirs too.
 """
 
-from __future__ import annotations
-
 import json
 import logging
 import os

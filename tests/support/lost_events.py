@@ -1,7 +1,5 @@
 """Decide whether a restore accounts for the loss of an audit event."""
 
-from __future__ import annotations
-
 from bot.services.restore.lost_changes import find_line, is_announced, is_excused
 
 ADVICE = "say how a restore reports this event, or why it need not, in bot/services/restore/lost_changes.py"

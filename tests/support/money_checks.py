@@ -5,8 +5,6 @@ a reader the same sums. Spending is earned: a screen allows it only where the st
 starts on the acts of one person alone, except by a chair's action.
 """
 
-from __future__ import annotations
-
 import csv
 import io
 import json

@@ -5,8 +5,6 @@ Its rows come from a released database, which has rows in every table. They shar
 channel, people, references, request keys and texts, so a statement that forgets the workspace finds them.
 """
 
-from __future__ import annotations
-
 import re
 import sqlite3
 from contextlib import closing

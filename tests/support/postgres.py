@@ -1,7 +1,5 @@
 """A private PostgreSQL server for tests, started from the system's installation."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Terms that earlier releases wrote from the answers to ten questions."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from pathlib import Path
 

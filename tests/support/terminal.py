@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from tests.support.commands import ROOT
 
 OWN = ROOT / "tests/rules/example/bodies.yaml"

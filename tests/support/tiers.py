@@ -10,8 +10,6 @@ The first line that applies to a test decides its tier:
 CI runs the quick and e2e tiers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from itertools import chain, islice
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A pytest plugin that says where a run's time went, and names a test as soon as it has ended its worker."""
 
-from __future__ import annotations
-
 import time
 from collections import defaultdict
 from dataclasses import dataclass

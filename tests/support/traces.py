@@ -1,7 +1,5 @@
 """Searches a whole database for text, without using the code that erases it."""
 
-from __future__ import annotations
-
 import json
 from contextlib import suppress
 from pathlib import Path

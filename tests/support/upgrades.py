@@ -1,7 +1,5 @@
 """Run one upgrade step on data that a test has written as an earlier release did."""
 
-from __future__ import annotations
-
 from sqlalchemy import insert
 
 from bot.upgrades.runner import upgrade_data

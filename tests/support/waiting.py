@@ -1,7 +1,5 @@
 """Wait for a condition by polling, with a timeout that is long enough for a busy machine, and limit other loops."""
 
-from __future__ import annotations
-
 import asyncio
 import inspect
 from collections.abc import Callable

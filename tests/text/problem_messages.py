@@ -1,7 +1,5 @@
 """Extract from the source code every message that describes a problem in a terms file."""
 
-from __future__ import annotations
-
 import ast
 from collections.abc import Iterator
 from pathlib import Path

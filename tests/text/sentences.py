@@ -1,7 +1,5 @@
 """The messages in a language's Fluent catalogue."""
 
-from __future__ import annotations
-
 from functools import cache
 
 from fluent.syntax import ast as ftl

@@ -1,7 +1,5 @@
 """No sentence of an email or the web page names a command, or sends its reader to a place that only Slack has."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """Each language says the same sentences, of the same facts."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

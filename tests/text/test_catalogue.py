@@ -1,7 +1,5 @@
 """The catalogue is parsed a sentence at a time; it must say what it would say if it were parsed whole."""
 
-from __future__ import annotations
-
 import pytest
 from fluent.runtime import FluentResource
 from fluent.syntax import ast as ftl

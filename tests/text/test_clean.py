@@ -1,7 +1,5 @@
 """People's words are made safe before they stand in a sentence."""
 
-from __future__ import annotations
-
 import unicodedata
 
 import pytest

@@ -1,7 +1,5 @@
 """The explanation of every decision case in the repository is true, and names who was missing or defeated it."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from functools import cache

@@ -1,7 +1,5 @@
 """Every error that a text field can give has a message, and a missing message is logged as a fault."""
 
-from __future__ import annotations
-
 import ast
 from pathlib import Path
 

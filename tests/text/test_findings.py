@@ -1,7 +1,5 @@
 """Every finding that the rules or the services can give has a sentence, and that sentence has every fact it asks for."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

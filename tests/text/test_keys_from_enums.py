@@ -4,8 +4,6 @@ The pairs are discovered, so a new one is checked without being listed: a key pa
 most of its sentences, if the catalogue has at least half of that enum's values.
 """
 
-from __future__ import annotations
-
 import ast
 import re
 from functools import cache

@@ -1,7 +1,5 @@
 """No word for people stands in the handlers: all of them come from the catalogues."""
 
-from __future__ import annotations
-
 import ast
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Words that nobody says at work stand in no sentence; each language's list is what readers stumbled over."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """What is wrong with terms is said in the language of whoever wrote them."""
 
-from __future__ import annotations
-
 import re
 
 from bot.rules.lint.run import lint

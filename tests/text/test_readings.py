@@ -1,7 +1,5 @@
 """A refusal that stands on how a doubtful word is read says so, beside the clause."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

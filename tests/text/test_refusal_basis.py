@@ -1,7 +1,5 @@
 """A refusal gives a clause as its reason only if that clause says so."""
 
-from __future__ import annotations
-
 import re
 from contextlib import suppress
 from copy import deepcopy

@@ -1,7 +1,5 @@
 """Refusals, field errors and counts read as the style guide asks, and stay true."""
 
-from __future__ import annotations
-
 import re
 from datetime import UTC, datetime
 

@@ -1,7 +1,5 @@
 """A sentence about a role gives its title, even where the name of its holder is known."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.findings import Finding

@@ -1,7 +1,5 @@
 """Dates and times as they appear on screens."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime, timedelta
 
 import pytest

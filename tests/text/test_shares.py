@@ -1,7 +1,5 @@
 """A majority of all members is worded as "more than half", and a rule of 51% as what it is."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 from math import ceil
 

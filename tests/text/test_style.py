@@ -1,7 +1,5 @@
 """The English catalogue keeps to the glossary, and its labels leave room for Welsh."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

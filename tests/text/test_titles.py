@@ -1,7 +1,5 @@
 """What the terms call by a name of its own is said by that name in each language that they give it in."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.findings import Finding

@@ -1,7 +1,5 @@
 """Welsh says all that English says, of the same facts, and as Welsh is written."""
 
-from __future__ import annotations
-
 import re
 from datetime import UTC, date, datetime
 

@@ -1,7 +1,5 @@
 """Money, dates, lists and results as a secretary would write them."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 import pytest

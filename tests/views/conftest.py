@@ -1,7 +1,5 @@
 """Checks that apply to every view that a test renders."""
 
-from __future__ import annotations
-
 import sys
 
 import pytest

@@ -1,7 +1,5 @@
 """Acting and voting for others: every button and every question makes sense read alone, in the body's own words."""
 
-from __future__ import annotations
-
 import dataclasses
 
 import pytest

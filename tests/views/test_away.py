@@ -1,7 +1,5 @@
 """The "I'm away" form shows only what the committee's rules allow, in the committee's own words."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """A long text is shown in boxes that Slack accepts, and is read back unchanged."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.handlers.core.interactions import from_action, from_view

@@ -1,7 +1,5 @@
 """The calendar in Slack: every line says when and what, and Slack takes it; the address and its buttons."""
 
-from __future__ import annotations
-
 import json
 from datetime import date
 

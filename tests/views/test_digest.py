@@ -1,7 +1,5 @@
 """The morning's digest and an officer's weekly list."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 

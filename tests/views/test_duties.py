@@ -1,7 +1,5 @@
 """The words and buttons for tasks, the full list, and the Mark as done form."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from datetime import UTC, date, datetime

@@ -1,7 +1,5 @@
 """The Home tab for each role."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import UTC, date, datetime
 

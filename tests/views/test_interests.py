@@ -1,7 +1,5 @@
 """The register is openly read, the forms ask little, and every message says what its buttons do."""
 
-from __future__ import annotations
-
 import dataclasses
 from datetime import date
 

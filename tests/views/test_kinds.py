@@ -1,8 +1,7 @@
 """Whoever adds a kind of message is told what else it needs, and where."""
 
-from __future__ import annotations
-
 import ast
+from annotationlib import Format, get_annotations
 from collections import Counter
 from pathlib import Path
 
@@ -82,7 +81,8 @@ def test_a_second_view_of_a_kind_is_refused():
 def test_a_view_that_needs_a_decision_or_a_meeting_is_declared_with_that_source():
     """Otherwise it would miss the guards of that source, such as the one that hides a confidential item."""
     sources = {"DecisionBrief": Source.DECISION, "MeetingBrief": Source.MEETING}
-    needed = {name: sources.get(next(iter(view.__annotations__.values()))) for name, view in VIEW_BY_KIND.items()}
+    hints = {name: get_annotations(view, format=Format.STRING) for name, view in VIEW_BY_KIND.items()}
+    needed = {name: sources.get(next(iter(hint.values()))) for name, hint in hints.items()}
     assert set(needed.values()) == {Source.DECISION, Source.MEETING, None}
     assert [name for name, source in needed.items() if source not in (None, KINDS[name].source)] == []
 

@@ -1,7 +1,5 @@
 """Slack takes every message and page in Welsh, and in both languages at once; a reader of each finds all of it."""
 
-from __future__ import annotations
-
 import dataclasses
 
 import pytest

@@ -1,7 +1,5 @@
 """What is long comes whole, in pieces that Slack takes; what Slack still finds too long says its beginning."""
 
-from __future__ import annotations
-
 import dataclasses
 import re
 

@@ -1,7 +1,5 @@
 """No kind of message puts private words where Slack reads a notification: its `text`, a section or a header."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Whatever people write, nothing of it mentions, misleads or breaks a message; and Slack takes every message and view."""
 
-from __future__ import annotations
-
 import unicodedata
 
 import pytest

@@ -1,7 +1,5 @@
 """Sections, menus and small print."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.handlers.core.interactions import from_action

@@ -1,7 +1,5 @@
 """What goes to the body above, as its senders and its receivers read it."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.duties.parent_reports import SendingBrief, WentUp

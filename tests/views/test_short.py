@@ -1,7 +1,5 @@
 """Whoever has ten seconds reads what is asked, and finds the button: no message has a page of our words before it."""
 
-from __future__ import annotations
-
 import re
 from functools import cache
 

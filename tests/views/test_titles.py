@@ -1,7 +1,5 @@
 """A Welsh reader meets the names of the terms in Welsh wherever they stand, and an English reader as they were."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """A message's top-level text fits the 4,000 bytes that `chat.update` takes, in any script."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.views.components.blocks import half, top_text

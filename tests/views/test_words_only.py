@@ -1,7 +1,5 @@
 """Every word for people stands in the catalogue, and every sentence that the code asks for is there."""
 
-from __future__ import annotations
-
 import ast
 import re
 from pathlib import Path

@@ -6,8 +6,6 @@ Every other act is in `OTHERS`. The manual's version of this list is docs/guides
 The check does not cover a new branch inside a listed service, or the `quorate` command.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 

@@ -1,7 +1,5 @@
 """Find the product's acts: the services that a handler or the web page can run with the right to write."""
 
-from __future__ import annotations
-
 import ast
 import dis
 import inspect

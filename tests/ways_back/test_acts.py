@@ -3,8 +3,6 @@
 `witness.py` checks the tests that `acts.py` names, as they run.
 """
 
-from __future__ import annotations
-
 import re
 import sys
 from collections import Counter

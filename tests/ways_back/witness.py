@@ -1,7 +1,5 @@
 """A pytest plugin that checks what a test is said to show, from the acts that it runs and the forms that it submits."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from typing import NamedTuple

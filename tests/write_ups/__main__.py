@@ -1,7 +1,5 @@
 """Check any number of random meetings: `python -m tests.write_ups late --meetings 1000`, or another check."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 import tempfile

@@ -1,7 +1,5 @@
 """Play two versions of a story, and compare what came of them. Business is named by subject, never by its words."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from bot.services.participants.meeting_roles import load_meeting

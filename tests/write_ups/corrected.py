@@ -1,7 +1,5 @@
 """Compare a meeting that was entered with slips, and then corrected, with the same meeting entered correctly."""
 
-from __future__ import annotations
-
 import io
 import re
 from dataclasses import replace

@@ -3,8 +3,6 @@
 Nothing here knows how a meeting is entered, or what the rules make of it. Members are named by their seats.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from random import Random

@@ -1,7 +1,5 @@
 """Enter a described meeting through the services, live or after a gap."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from functools import cache

@@ -1,7 +1,5 @@
 """A council, a school governing body or a company's board on its supplied model, two days after a meeting."""
 
-from __future__ import annotations
-
 from contextlib import asynccontextmanager
 from datetime import UTC, datetime, timedelta
 from unittest.mock import AsyncMock, patch

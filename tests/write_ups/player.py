@@ -1,7 +1,5 @@
 """Play a story through the services, answering the questions that the forms ask. A check overrides one step."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.rules.facts.findings import Finding

@@ -1,7 +1,5 @@
 """Read what the documents say about an entered meeting, without references or times of entry."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from datetime import date

@@ -1,7 +1,5 @@
 """Slips that a secretary makes in entering a meeting, and the corrections that put each right."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from random import Random
 from typing import TYPE_CHECKING

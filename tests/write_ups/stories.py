@@ -1,7 +1,5 @@
 """Plain descriptions of random agendas: each item's interests, proxy votes, confidentiality, motions and outcome."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field, replace
 from random import Random
 

@@ -1,7 +1,5 @@
 """A write-up opens on the agenda, takes entries in any order, and presumes only ordinary business."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Apologies from someone who has been at a meeting mean that they left. Only *The list was wrong* changes the past."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """The secretary changes or removes a decision where she entered it, and the record is as if it had been right."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 

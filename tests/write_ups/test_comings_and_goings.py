@@ -1,7 +1,5 @@
 """What a write-up's minutes say about a late arrival, a return to the room and an owner from outside the committee."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.demo.simulator.workspace.world import Person

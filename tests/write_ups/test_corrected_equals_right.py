@@ -1,7 +1,5 @@
 """A meeting that is entered with slips, and then corrected, has the record that it would have had without them."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.tiers import in_long_tier

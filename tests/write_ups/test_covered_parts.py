@@ -1,7 +1,5 @@
 """A motion under a heading, entered through "Run meeting" by the clerk of a council of seven."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.write_ups.models import close, open_write_up, read_record, start

@@ -1,7 +1,5 @@
 """A write-up asks about deferred business before it records a decision under the same title."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

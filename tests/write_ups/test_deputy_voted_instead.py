@@ -1,7 +1,5 @@
 """A write-up says that a deputy voted instead. Nine of the cluster's 12 members attend, and spending needs nine."""
 
-from __future__ import annotations
-
 from datetime import UTC, timedelta
 from unittest.mock import AsyncMock, patch
 

@@ -1,7 +1,5 @@
 """A heading's untouched parts are finished, deferred or carried over with it."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A meeting that is written up later has the record that it would have had live."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date, timedelta
 

@@ -1,7 +1,5 @@
 """A school's Vice Chair acts for an absent Chair, and a company's other directors decide on an interest."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.findings import Result

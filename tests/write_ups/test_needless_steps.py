@@ -1,7 +1,5 @@
 """A write-up offers one button for each item, and asks only what it needs to know."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.handlers.core.meeting_answers import confirm_and_store

@@ -1,7 +1,5 @@
 """Closing a write-up with "Dealt with" leaves a ratification and a referred matter for the next meeting."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 

@@ -1,7 +1,5 @@
 """The minutes, and the note that goes with a secretary's own file, give every result and invent nothing."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.write_ups.meetings.committees import CAT

@@ -1,7 +1,5 @@
 """What is entered out of turn in a write-up is minuted as if it had been entered in turn."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.briefs.messages import read_write_up_request

@@ -1,7 +1,5 @@
 """A live meeting skips items, goes back to them, and puts its slips right."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

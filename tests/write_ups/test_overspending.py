@@ -1,7 +1,5 @@
 """The person who records a motion is told if it overspends, live and in a write-up."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Two items can be decided in the same words."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.write_ups.models import close, open_write_up, read_record, start

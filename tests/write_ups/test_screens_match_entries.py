@@ -1,7 +1,5 @@
 """A write-up's screens and minutes keep to what the secretary entered, and to what the terms allow."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.decisions.budgets import EnterBudget, enter_budget

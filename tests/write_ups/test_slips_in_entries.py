@@ -1,7 +1,5 @@
 """The secretary changes her own tick or interest in the form where she entered it, and the minutes show no slip."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.write_ups.meetings.committees import BEN, CAT

@@ -1,7 +1,5 @@
 """A slip can be seen and put right some items later, and then shows in no receipt or register."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

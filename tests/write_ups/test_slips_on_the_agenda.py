@@ -1,7 +1,5 @@
 """A write-up minutes only what was entered, and its rows have a way back from a slip."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Ruling

@@ -1,7 +1,5 @@
 """Slips in a write-up of a cluster meeting that 7 of its 12 members attended."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.write_ups.meetings.committees import (

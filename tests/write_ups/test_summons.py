@@ -1,7 +1,5 @@
 """A council decides only the business on its summons, and is asked where Quorate can't know what that was."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from datetime import timedelta
 

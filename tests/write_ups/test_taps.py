@@ -3,8 +3,6 @@
 Counting starts with `/quorate run` and ends when her file has gone to the members. The agenda is already prepared.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.results.outcomes import ended

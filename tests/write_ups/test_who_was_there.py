@@ -1,7 +1,5 @@
 """A write-up that enters an item out of turn asks who was there for it, if people came or went."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Read the minutes, the register and the messages of a story, without references, codes or times of entry."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from collections import Counter

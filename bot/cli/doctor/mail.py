@@ -1,7 +1,5 @@
 """Checks the mail server, and how members without Slack are reached. An email is sent only on request."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import UTC
 from email.message import EmailMessage

@@ -1,7 +1,5 @@
 """Read the committees and installations, and report records that an earlier release may have got wrong."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """The result of one check, and the Slack client that the checks share. No description of an error holds a secret."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass

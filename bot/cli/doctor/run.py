@@ -1,7 +1,5 @@
 """Runs every check of `quorate doctor` and prints the results, problems first."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TextIO
 

@@ -1,7 +1,5 @@
 """Checks the public URL as its users meet it: the sign-in page, calendar and file links, and requests from Slack."""
 
-from __future__ import annotations
-
 import json
 import re
 from http import HTTPStatus

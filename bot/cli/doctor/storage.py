@@ -1,7 +1,5 @@
 """Check that the database is reachable, current and safe from lost commits, with free space and a recent backup."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta

@@ -1,7 +1,5 @@
 """Check Slack: each workspace's tokens and scopes, the OAuth credentials, this machine's clock and the channels."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator, Iterable
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """Build the payloads that Slack delivers to an app, and send them by signed HTTP or Socket Mode, with retries."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import hashlib

@@ -1,7 +1,5 @@
 """The simulator's exceptions: Slack API errors for the bot, and readable errors for simulated users."""
 
-from __future__ import annotations
-
 from typing import Any
 
 Json = dict[str, Any]

@@ -39,8 +39,6 @@ response wins, and latency and delays add up.
 "presets": [{"id", "label", "hint"}], "channels": [...]}; `POST /desk/channel` archives, restores or shares a channel.
 """
 
-from __future__ import annotations
-
 import random
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase

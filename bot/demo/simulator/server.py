@@ -1,7 +1,5 @@
 """The Slack simulator's server, which assembles its parts and starts and stops them together."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Mapping
 from functools import cached_property, partial

@@ -1,7 +1,5 @@
 """The Socket Mode server. Each envelope goes to exactly one of the app's connections, in rotation."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import secrets

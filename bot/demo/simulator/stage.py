@@ -1,7 +1,5 @@
 """The shared state of one simulator instance, which is passed to its handlers."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from bot.demo.simulator.fault_injection import FaultInjector

@@ -1,7 +1,5 @@
 """Serialises an issued document's tree as text, from which the same file can be generated again."""
 
-from __future__ import annotations
-
 import base64
 import json
 import zlib

@@ -1,7 +1,5 @@
 """The model of a text document, from which Word, PDF, HTML, email and Slack versions are written."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Callable, Container, Iterator

@@ -1,7 +1,5 @@
 """The model of a set of tables, for Excel, CSV or JSON. Values are typed, and there are no formulas."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Literal

@@ -3,8 +3,6 @@
 Writers know file formats and nothing about committees. Each format's libraries are imported on first use.
 """
 
-from __future__ import annotations
-
 from importlib import import_module
 from typing import Literal, get_args
 

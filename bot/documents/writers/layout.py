@@ -1,7 +1,5 @@
 """Estimate page layout from Liberation Sans, which has Arial's metrics: widths, breaks, lines and the contents."""
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Mapping

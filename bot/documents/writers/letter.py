@@ -3,8 +3,6 @@
 Headers are encoded and folded here, because the standard library decodes typed text that looks like an encoded word.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 from email.charset import Charset

@@ -1,7 +1,5 @@
 """Validates a committee's Word letterhead and fills its {{placeholders}}."""
 
-from __future__ import annotations
-
 import io
 import re
 import zipfile

@@ -1,7 +1,5 @@
 """Extracts a letterhead's logo, and strips its editing history so that it is not sent out."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 from typing import TYPE_CHECKING, Any

@@ -4,8 +4,6 @@ This module runs as a process of its own, started by `bot.documents.writers.uplo
 standard input.
 """
 
-from __future__ import annotations
-
 import io
 import math
 import sys

@@ -1,7 +1,5 @@
 """Writes a paper as one accessible web page, with no scripts or external resources."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from functools import cache

@@ -1,7 +1,5 @@
 """Writes a paper as a PDF that screen readers can read. Typst rejects anything that would break PDF/UA."""
 
-from __future__ import annotations
-
 import json
 import re
 import unicodedata

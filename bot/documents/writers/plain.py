@@ -1,7 +1,5 @@
 """Writes a paper as plain text, for email and for copying."""
 
-from __future__ import annotations
-
 from bot.documents.model import Bullets, Heading, Paper, Para, Part, Run, Table
 from bot.documents.model.paper import list_rows_as_lines, mended
 from bot.documents.writers.layout import said

@@ -1,7 +1,5 @@
 """Renders a vote as an SVG bar. Its text goes in the caption, as text in the bar would shrink on a phone."""
 
-from __future__ import annotations
-
 from html import escape
 
 COLOURS = ("#1d4e4a", "#7a1f3d", "#6b7280", "#cfd5d8")

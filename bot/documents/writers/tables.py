@@ -1,7 +1,5 @@
 """Writes tables for other programs: as CSV to open in a spreadsheet, or as JSON with exact values."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json

@@ -3,8 +3,6 @@
 Pillow is not used for images. It would replace about 25 lines, and not the check of HEIC.
 """
 
-from __future__ import annotations
-
 import codecs
 import io
 import re

@@ -1,7 +1,5 @@
 """Write a paper as a Word document, in the default style or on a committee's letterhead, with any marking."""
 
-from __future__ import annotations
-
 import io
 import re
 import zipfile

@@ -1,7 +1,5 @@
 """Writes tables as an Excel workbook, one per sheet, with typed values. User text never becomes a formula."""
 
-from __future__ import annotations
-
 import io
 import re
 from collections.abc import Container, Iterator

@@ -1,7 +1,5 @@
 """Zips files reproducibly: the same files always give the same bytes."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 

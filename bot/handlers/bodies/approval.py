@@ -1,7 +1,5 @@
 """The second person's answer to a draft. Rules from an interview are first checked against worked examples."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Slack handlers for a committee's budgets. Everyone on it can read them, and those in charge can change them."""
 
-from __future__ import annotations
-
 from bot.handlers.bodies.members import not_recorded
 from bot.handlers.core.answers import check_first, confirm_spending, rehearse, render_refusal_page
 from bot.handlers.core.commands import build_ephemeral

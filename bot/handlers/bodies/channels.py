@@ -1,7 +1,5 @@
 """Handle events in a committee's channel or workspace, such as archiving or uninstalling, and its language."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from dataclasses import replace
 

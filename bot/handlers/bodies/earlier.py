@@ -1,7 +1,5 @@
 """Import a workbook of earlier records: upload it, answer its questions, check the preview and confirm."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Handlers for a committee's members and officers, its parent and sub-groups, and its risks."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import date

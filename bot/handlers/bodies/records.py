@@ -1,7 +1,5 @@
 """Handlers that erase or publish a committee's record, and set its letterhead."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Mapping
 from dataclasses import replace

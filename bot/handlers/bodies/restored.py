@@ -1,7 +1,5 @@
 """Slack handlers that end the hold after a restore, start a withdrawn vote again and confirm a stopped decision."""
 
-from __future__ import annotations
-
 from bot.handlers.core.answers import respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction

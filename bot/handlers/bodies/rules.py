@@ -1,7 +1,5 @@
 """The page "Your rules": change one rule at a time, and look it up in the committee's own document."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Mapping
 from typing import Any

@@ -1,7 +1,5 @@
 """Set up a body in resumable steps, read or change its terms, and have a second person activate it."""
 
-from __future__ import annotations
-
 import asyncio
 import sys
 from collections.abc import Mapping

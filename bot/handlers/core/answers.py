@@ -1,7 +1,5 @@
 """Open a decision's modal, and respond to a form with a check step, its outcome or a refusal."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import re

@@ -1,7 +1,5 @@
 """Read what follows a `/quorate` subcommand. Without a reference, the channel's open decision is used."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import replace

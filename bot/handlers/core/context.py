@@ -1,7 +1,5 @@
 """`HandlerContext`: what a handler works with. It gives the store, the Slack client and the person's language."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import secrets

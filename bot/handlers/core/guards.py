@@ -3,8 +3,6 @@
 Slack keeps a select's choice, so a menu in a modal is also cleared here after it is used.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Reports faults in Quorate. The person gets the incident number from the log, and whether anything was recorded."""
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Awaitable, Coroutine
 from contextlib import suppress

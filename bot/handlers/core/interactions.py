@@ -5,8 +5,6 @@ copy of a control from another. In a menu of commands, the chosen option's value
 button's value.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Iterator, Mapping, Sequence

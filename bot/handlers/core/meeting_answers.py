@@ -1,7 +1,5 @@
 """Shared handler code for meetings: open or refresh a screen, show a receipt or a refusal, and close the meeting."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import replace
 from functools import partial

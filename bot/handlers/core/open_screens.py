@@ -1,7 +1,5 @@
 """Track who may have Home or "Run meeting" open, so that it can follow events, except during a stream of votes."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections import deque

@@ -1,7 +1,5 @@
 """Keep stored people in step with their Slack profiles, and read a field in which a person can be typed in."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Mapping
 from functools import partial

@@ -1,7 +1,5 @@
 """Translate people's IDs to and from Slack's, and show a message to the person who acted and to no one else."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Awaitable, Callable, Mapping, Sequence

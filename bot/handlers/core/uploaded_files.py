@@ -1,7 +1,5 @@
 """Find and download a file that was uploaded with a form, and answer the form even if the file takes a while."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Coroutine, Mapping
 from typing import Any

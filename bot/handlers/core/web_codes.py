@@ -1,7 +1,5 @@
 """Codes that someone carries between Slack and the web page. They are long, because no browser is tied to them."""
 
-from __future__ import annotations
-
 import hashlib
 import re
 import secrets

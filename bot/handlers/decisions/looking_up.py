@@ -1,7 +1,5 @@
 """Handlers that only read: a vote's details, how it was decided, the decision log, Home and help."""
 
-from __future__ import annotations
-
 import html
 import re
 from contextlib import suppress

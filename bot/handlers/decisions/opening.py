@@ -1,7 +1,5 @@
 """Choose how to decide, and start, correct, reopen, withdraw or rescind a vote, or take chair's action."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Slack handlers for a practice vote, in which anyone in the channel can try the buttons. It is not on the record."""
 
-from __future__ import annotations
-
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Refusal

@@ -1,7 +1,5 @@
 """Handlers for a proposal between meetings, for editing one whose vote is open, and for its papers."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import replace
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Slack handlers that record whether a meeting ratified a decision made between meetings."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import Any

@@ -1,7 +1,5 @@
 """Handlers for what a closed vote can wait for: a casting vote, a confirmation, a signature or a checked rule."""
 
-from __future__ import annotations
-
 from bot.handlers.core.answers import make_modal_handler, read_refusal_context, render_decision_modal, respond_to_form
 from bot.handlers.core.commands import make_decision_command, make_message_handler
 from bot.handlers.core.context import RUN_MEETING, Answer, Handler, HandlerContext

@@ -3,8 +3,6 @@
 A form's metadata is the ID of its subject and, if it was opened from the log, the way back there.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Open and edit the Agenda page, check a pasted agenda, and invite guests. Each change is saved at once."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import suppress
 from functools import partial

@@ -1,7 +1,5 @@
 """Handlers for a meeting's attendance, its deputies, who is in the chair, and having nothing to declare."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from typing import Any

@@ -1,7 +1,5 @@
 """Handlers for calling, moving, cancelling and starting a meeting, and for members' requests for one."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """The "Run meeting" screen: its buttons, its notes, its write-up agenda and the forms that open on top of it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import partial

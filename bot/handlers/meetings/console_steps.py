@@ -1,7 +1,5 @@
 """Handles the submit button of "Run meeting" at each step."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from functools import partial

@@ -1,7 +1,5 @@
 """Handlers for "Correct minutes": draft changes, save them, answer a request, reopen and settle."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 

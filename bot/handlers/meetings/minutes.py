@@ -1,7 +1,5 @@
 """Handlers for minutes: amend, correct, send and release them, or keep the secretary's own file instead."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Coroutine, Mapping
 from dataclasses import replace

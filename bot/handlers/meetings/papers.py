@@ -1,7 +1,5 @@
 """Handlers for adding, uploading, sending and erasing papers, and for downloading a document as a file."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date

@@ -1,7 +1,5 @@
 """Slack handlers for running a meeting: its agenda, closing it, and its minutes."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.handlers.core.answers import ask_about_matters, check_first, read_matter_answers

@@ -1,7 +1,5 @@
 """Handlers for signing in to the web page: browsers, email addresses, `/quorate web` and `/quorate link`."""
 
-from __future__ import annotations
-
 from bot.handlers.bodies.members import not_recorded
 from bot.handlers.core.commands import build_ephemeral
 from bot.handlers.core.context import Answer, HandlerContext

@@ -1,7 +1,5 @@
 """Handlers for being away: absences, deputies and proxies, whether the member, an officer or the members act."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.handlers.core.answers import FIELD_BY_REFUSAL, respond_to_form

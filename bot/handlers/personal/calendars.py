@@ -1,7 +1,5 @@
 """Handlers for viewing the calendar, and for creating or stopping a private, unguessable calendar link."""
 
-from __future__ import annotations
-
 import hashlib
 import secrets
 

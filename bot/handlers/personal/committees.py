@@ -1,7 +1,5 @@
 """Open a committee's page, and from it the usual screens, limited to that committee."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Open a confidential message in a window, and show there what each tap in it did."""
 
-from __future__ import annotations
-
 from bot.handlers.core.answers import render_refusal_page
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction

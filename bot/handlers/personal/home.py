@@ -1,7 +1,5 @@
 """The buttons on Home, Admin and Settings that open a page, and the commands that open the same pages."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any

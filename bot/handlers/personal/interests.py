@@ -1,7 +1,5 @@
 """Handlers for declaring, changing and reading interests, and for the yearly confirmations."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.handlers.core.answers import render_refusal_page, respond_to_form

@@ -1,7 +1,5 @@
 """Handlers for tasks: list and open them, mark one as done or reopen it, and remind others of an overdue one."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.handlers.core.commands import build_ephemeral

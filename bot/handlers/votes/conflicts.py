@@ -1,7 +1,5 @@
 """Handlers for declaring an interest from any entry point, for rulings on it and for requests to abstain."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 

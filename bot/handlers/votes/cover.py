@@ -1,7 +1,5 @@
 """Handlers for a deputy, a proxy or the Chair's stand-in on one vote."""
 
-from __future__ import annotations
-
 from bot.handlers.core.answers import make_modal_handler, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction

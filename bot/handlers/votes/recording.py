@@ -1,7 +1,5 @@
 """Slack handlers for recording a vote or an interest for a member, objecting to a vote, and listing your votes."""
 
-from __future__ import annotations
-
 from bot.handlers.core.answers import make_modal_handler, respond_to_form
 from bot.handlers.core.commands import build_ephemeral, make_decision_command
 from bot.handlers.core.context import Answer, HandlerContext

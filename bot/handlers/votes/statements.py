@@ -1,7 +1,5 @@
 """Handlers for answers that are not votes: consensus, spending, written positions, views and lack of authority."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from bot.handlers.core.answers import (

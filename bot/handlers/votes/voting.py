@@ -1,7 +1,5 @@
 """Handlers for For, Against and Abstain, for a member's own vote, and for reminders. A typed "agree" is no vote."""
 
-from __future__ import annotations
-
 import asyncio
 
 from bot.handlers.bodies.channels import message_deleted

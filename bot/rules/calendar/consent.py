@@ -1,7 +1,5 @@
 """Check whether enough members consent to a meeting at shorter notice than the terms usually require."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import replace
 

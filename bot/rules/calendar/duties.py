@@ -1,7 +1,5 @@
 """Work out when duties and yearly confirmations fall due, from a meeting or the calendar. No date is stored."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import date, timedelta

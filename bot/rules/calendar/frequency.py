@@ -3,8 +3,6 @@
 dateutil's recurrence rules are not used, because they would replace only the step to the nth weekday.
 """
 
-from __future__ import annotations
-
 import calendar
 from collections.abc import Collection, Container, Iterator, Sequence
 from dataclasses import dataclass

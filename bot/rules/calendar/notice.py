@@ -1,7 +1,5 @@
 """Check that a meeting, or a matter on its agenda, has had the notice that the terms require."""
 
-from __future__ import annotations
-
 from collections.abc import Container
 from datetime import UTC, date, datetime, time, timedelta
 from zoneinfo import ZoneInfo

@@ -1,7 +1,5 @@
 """Identify who is acting, and check the conditions on acting for a member, consulting and putting a matter."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Container, Iterable
 from datetime import UTC, date, datetime, timedelta
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Check acts around meetings and decisions against the terms, by officers and by members who join in a request."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Container
 from dataclasses import dataclass
 from datetime import date, timedelta

@@ -1,7 +1,5 @@
 """Check how long a vote stays open, and whether the terms allow opening it, voting, a proxy or an alternate."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Container, Iterable, Mapping
 from datetime import UTC, date, datetime, time, timedelta
 from zoneinfo import ZoneInfo

@@ -1,7 +1,5 @@
 """Date arithmetic for governance: clear days, working days, anniversaries, and local times as the clocks change."""
 
-from __future__ import annotations
-
 import calendar
 from collections.abc import Collection, Container, Iterator
 from dataclasses import dataclass

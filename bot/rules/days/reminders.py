@@ -1,7 +1,5 @@
 """Work out when a duty's reminders and escalations are due. They go in the recipient's daytime on a working day."""
 
-from __future__ import annotations
-
 from collections.abc import Container
 from dataclasses import dataclass, replace
 from datetime import date, datetime, time, timedelta

@@ -1,7 +1,5 @@
 """Work out who may vote, who is present and which votes count, allowing for recusals, alternates and proxies."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from collections.abc import Set as AbstractSet
 from dataclasses import dataclass

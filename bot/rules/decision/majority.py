@@ -1,7 +1,5 @@
 """Decide whether a vote is carried, by comparing the votes with the rule for its decision class."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Reclassify a decision that a member says commits money, and say who can then stand in for the chair."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import lru_cache
 

@@ -1,7 +1,5 @@
 """Add to a finding which group it counted, and who blocked the proposal, so that explanations can name them."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.rules.facts.conditions import IN_PERSON, Count, Sets, Weighed

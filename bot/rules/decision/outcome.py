@@ -1,7 +1,5 @@
 """Validate and decide a record with no missing answers: the roll, the quorum, the votes and the later stages."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from dataclasses import replace
 from typing import NamedTuple

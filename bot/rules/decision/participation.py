@@ -1,7 +1,5 @@
 """Work out and report who took part: who could be in a count, and who was recused, absent or lost their vote."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from fractions import Fraction

@@ -1,7 +1,5 @@
 """Decide whether there is a quorum, by counting heads, offices, organisations and votes against the terms."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

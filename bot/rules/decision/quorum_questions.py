@@ -1,7 +1,5 @@
 """Questions around the quorum: who must attend in person, and a quorum of votes that are secret or not yet cast."""
 
-from __future__ import annotations
-
 from collections import ChainMap, defaultdict
 from collections.abc import Hashable, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Decide whether each ballot and proxy vote counts. Recusal, a vacant seat, lateness or a ballot can exclude one."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime

@@ -1,7 +1,5 @@
 """The stages around a vote (consensus, escalation, ratification and signature), and decisions without a vote."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import replace
 

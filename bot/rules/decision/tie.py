@@ -1,7 +1,5 @@
 """Detect a tie and apply the casting vote. A tie is an equal vote for and against among the votes the rule counts."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from fractions import Fraction
 

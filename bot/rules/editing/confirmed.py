@@ -1,7 +1,5 @@
 """The forms for rules that a person confirms: one such rule, and the sentences that an earlier set-up left over."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

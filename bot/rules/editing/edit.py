@@ -1,7 +1,5 @@
 """Read one topic's questions from any terms, and write the answers back without touching anything else."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace

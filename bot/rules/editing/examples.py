@@ -1,7 +1,5 @@
 """Try a committee's rules with every role filled, to find those that can't be met and to give worked examples."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

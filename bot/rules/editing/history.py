@@ -1,7 +1,5 @@
 """Apply a draft's answers to the terms that it started from, so that changing an answer back restores them."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """The forms for the ordinary majority, for spending, and for business that needs a different majority."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from copy import deepcopy
 from fractions import Fraction

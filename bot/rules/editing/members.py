@@ -1,7 +1,5 @@
 """The form for roles, officers and who has the votes, and a committee's own list in place of a model's roles."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """The forms for decisions between meetings, interests, deputies, proxies, notice, tasks, time zone and currency."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from copy import deepcopy
 from zoneinfo import available_timezones

@@ -1,7 +1,5 @@
 """What a topic of "Your rules" works with: its questions and answers, shares, and the types of decision."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager

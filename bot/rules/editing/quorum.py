@@ -1,7 +1,5 @@
 """The form for the quorum to decide and to meet: how many, who must be in it, and whether non-voters count."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from copy import deepcopy
 from dataclasses import dataclass, replace

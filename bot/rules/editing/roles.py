@@ -1,7 +1,5 @@
 """Read a list of roles and match it to the earlier one, so that holders, offices, tasks and rules are kept."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence

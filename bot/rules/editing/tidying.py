@@ -1,7 +1,5 @@
 """Tidy terms after a change: drop what belonged to the old rule, cite the committee's clause and count votes."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any

@@ -1,7 +1,5 @@
 """The entry point of the rules engine: `decide` gives a decision's result, what it waits for, and the reasons."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Collection, Hashable, Iterator
 from dataclasses import replace

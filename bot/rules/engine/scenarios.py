@@ -5,8 +5,6 @@ result, grouping roles that no rule distinguishes. For a count without names, it
 tell apart, and keeps only what is true of all.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The conditions from which quorums and majorities are built: all, any and not, over comparisons of named sets."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace

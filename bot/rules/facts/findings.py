@@ -1,7 +1,5 @@
 """The results of the rules: findings, each with its clause and numbers, and the outcome that they lead to."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum

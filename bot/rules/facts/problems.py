@@ -1,7 +1,5 @@
 """Describe a problem in a terms or cases file: what is wrong, where it is, and what was probably meant."""
 
-from __future__ import annotations
-
 import difflib
 import re
 from collections.abc import Iterable, Iterator, Mapping

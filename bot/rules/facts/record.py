@@ -1,7 +1,5 @@
 """The input of the rules engine: who holds each seat, who was present, how they voted and who may not vote."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime

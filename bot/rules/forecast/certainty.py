@@ -1,7 +1,5 @@
 """Work out from vote totals whether an open decision's result is certain, and whether it may close early."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace

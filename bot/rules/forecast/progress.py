@@ -1,7 +1,5 @@
 """Report what a decision still needs and who could supply it, without revealing how anyone voted."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, replace
 from datetime import datetime

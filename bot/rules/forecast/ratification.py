@@ -1,7 +1,5 @@
 """Check whether a meeting ratified a decision, by judging it as if the decision had been put to that meeting."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.rules.conduct.actors import IN_ORDER, find_casting_only, not_met

@@ -1,7 +1,5 @@
 """The linter's findings: each kind of remark, its severity and the facts it carries."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum

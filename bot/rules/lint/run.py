@@ -1,7 +1,5 @@
 """The linter's entry point: runs every check on a set of terms."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Checks that only read the terms: open blanks, unused parts, and settings that don't do what they seem to."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping

@@ -1,7 +1,5 @@
 """Generate the voting patterns that try out a set of terms, and judge thousands with a few calls to the engine."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, fields, is_dataclass
 from datetime import UTC, datetime, timedelta

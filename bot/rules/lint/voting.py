@@ -1,7 +1,5 @@
 """Checks that simulate votes: quorums too small to carry a decision, votes that backfire, and unsettled ties."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 

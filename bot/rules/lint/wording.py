@@ -1,7 +1,5 @@
 """Checks that shares, periods and frequencies are counted as the wording of their clauses says."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass

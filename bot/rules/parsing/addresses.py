@@ -3,8 +3,6 @@
 email-validator is not used, because it refuses addresses that end in ".local".
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

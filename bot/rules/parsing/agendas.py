@@ -1,7 +1,5 @@
 """Read a pasted agenda: each line's own number and title, and whether it names a standing item."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Parse the text after /quorate: the subcommand, the decision or committee that it names, and the person's words."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 dateutil is not used. With the day first, it reads 2027-04-03 as 4 March, and it refuses Welsh.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from datetime import date

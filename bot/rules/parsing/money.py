@@ -3,8 +3,6 @@
 Babel's parser is not used, because it refuses "£5,000", "5k" and "five thousand".
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from dataclasses import dataclass

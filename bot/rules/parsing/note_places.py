@@ -1,7 +1,5 @@
 """Find the places in an item's notes at which the secretary asked for a result or an action to be minuted."""
 
-from __future__ import annotations
-
 import re
 from enum import Enum
 

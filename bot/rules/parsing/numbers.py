@@ -1,7 +1,5 @@
 """Parse numbers and shares, in figures or in English or Welsh words, as exact values."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from fractions import Fraction

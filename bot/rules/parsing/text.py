@@ -1,7 +1,5 @@
 """Decode and clean typed or pasted text, and find its lists, tables, links and Welsh mutations."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """The building blocks of the schema: IDs, clauses with their wording, thresholds, blanks, readings and guidance."""
 
-from __future__ import annotations
-
 import re
 from enum import StrEnum
 from typing import Annotated, Literal

@@ -1,7 +1,5 @@
 """The schema for periods, meetings and duties."""
 
-from __future__ import annotations
-
 from collections.abc import Container
 from dataclasses import replace
 from datetime import date, timedelta

@@ -1,7 +1,5 @@
 """The schema for conditions, rules and quorums, for the stages after a vote, and for rules that a person checks."""
 
-from __future__ import annotations
-
 from typing import Literal, Self
 
 from pydantic import Field, model_validator

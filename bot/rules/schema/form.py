@@ -1,7 +1,5 @@
 """The top-level model of a terms of reference file, before anything is derived from it."""
 
-from __future__ import annotations
-
 from typing import Annotated
 
 from pydantic import Field, field_validator

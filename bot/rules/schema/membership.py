@@ -1,7 +1,5 @@
 """The schema for a body's members, classes of decision and channels, and for who votes and how."""
 
-from __future__ import annotations
-
 from typing import Annotated, Literal, Self
 
 from pydantic import Field, model_validator

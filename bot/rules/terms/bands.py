@@ -3,8 +3,6 @@
 Special business has its own majority. With a cost, it must meet the rules for spending as well.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 from functools import lru_cache

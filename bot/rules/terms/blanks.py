@@ -1,7 +1,5 @@
 """Validate the values that a body gives for blanks, and apply its choices between readings of a clause."""
 
-from __future__ import annotations
-
 import copy
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace

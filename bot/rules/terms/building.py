@@ -1,7 +1,5 @@
 """Build rules that can be evaluated from the conditions, quorums, classes and weights in the written terms."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from fractions import Fraction

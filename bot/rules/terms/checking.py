@@ -1,7 +1,5 @@
 """Check that the parts of written terms fit together: every name exists and every condition makes sense."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain, islice
 from typing import Any

@@ -1,7 +1,5 @@
 """Validate the conditions and duties in written terms, including the sets, weights and blanks that they name."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from bot.rules.facts.conditions import HEADS, SUM, VOTES, Op, is_of_heads

@@ -1,7 +1,5 @@
 """Compare two versions of a body's terms, and find the model's wording that no longer describes its rules."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import fields, is_dataclass, replace

@@ -1,7 +1,5 @@
 """The kinds of interest that members declare, and whether a text names a declared organisation or a contractor."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Iterable, Iterator, Mapping

@@ -1,7 +1,5 @@
 """Tell offices from seats, move an office to another seat, and choose the seat that counts for someone with two."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping

@@ -1,7 +1,5 @@
 """The `Terms` object that the rules apply, with its seats, blanks, rules, quorums and decision classes."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date

@@ -1,7 +1,5 @@
 """Turn the raw data of terms of reference into `Terms`: validate it, fill in the blanks and build the rules."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from dataclasses import fields, replace

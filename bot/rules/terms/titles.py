@@ -3,8 +3,6 @@
 People are not told which numbered copy of a role they hold. Exports keep the plain titles.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping

@@ -1,7 +1,5 @@
 """Add items to an agenda before, during or after its meeting, leave them off, and agree the agenda."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace

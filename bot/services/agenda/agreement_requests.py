@@ -1,7 +1,5 @@
 """Ask those who set the agenda to agree to it. Late items that arrive before they answer share one message."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from itertools import pairwise
 

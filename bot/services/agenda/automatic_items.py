@@ -3,8 +3,6 @@
 For the minutes of a meeting that Quorate does not have, only that meeting's date is stored.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime, time

@@ -3,8 +3,6 @@
 A lasting answer to a form goes through the outbox, so that marking or erasing its business reaches it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date

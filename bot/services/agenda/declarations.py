@@ -1,7 +1,5 @@
 """Declarations of interest for a meeting. Members are asked in advance, and must be asked before any vote opens."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from bot.rules.facts.findings import Finding, Refusal

@@ -3,8 +3,6 @@
 Guests may speak, but do not vote.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 

@@ -3,8 +3,6 @@
 Standing items take no motions, and are never carried to another meeting.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from dataclasses import replace

@@ -3,8 +3,6 @@
 Marking spreads forwards, and opening does not. Each item and decision stores its own reason.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace

@@ -4,8 +4,6 @@ The person who pasted it can change any suggestion. Those for reworded business 
 check that is shown.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass, replace

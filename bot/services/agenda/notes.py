@@ -3,8 +3,6 @@
 Typed text is combined with the saved notes, so that only text that its author saw can be replaced.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import replace

@@ -4,8 +4,6 @@ An item keeps its number once people may have seen it. A motion that looks like 
 here, which only ever leads to an offer.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Sequence
 from itertools import takewhile

@@ -3,8 +3,6 @@
 `find_left_out` alone decides which uploaded PDFs a meeting's pack leaves out.
 """
 
-from __future__ import annotations
-
 import hashlib
 from dataclasses import dataclass, field
 from datetime import date, datetime

@@ -1,7 +1,5 @@
 """Put the lines of a pasted or revised agenda on a meeting's agenda, each once, with its number and in order."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence

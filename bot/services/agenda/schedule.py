@@ -1,7 +1,5 @@
 """List a committee's booked and expected meetings in order, with what each agenda can still take."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date, datetime
 from zoneinfo import ZoneInfo

@@ -1,7 +1,5 @@
 """Agenda items from sub-committees: what they send up, and reviews of their terms of reference."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo

@@ -6,8 +6,6 @@ Only `set_heading` stores a heading, which may be a removed item or one at an ea
 confidentiality is copied to its parts, so that no reader can forget to look for it.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

@@ -5,8 +5,6 @@ the meeting are asked about anything later, and their answer always wins. They a
 heading's notice covered a sub-item that was added later.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime

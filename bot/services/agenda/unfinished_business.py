@@ -1,7 +1,5 @@
 """Work out whether a matter is unfinished and which agenda it belongs on, and enter the item that continues it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta

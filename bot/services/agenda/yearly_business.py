@@ -3,8 +3,6 @@
 Once a meeting has deferred such an item, or not reached it, `plan_matter` follows it like any other.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta

@@ -1,7 +1,5 @@
 """Ask officers to confirm the email address of a deputy, who is kept out of confidential business until then."""
 
-from __future__ import annotations
-
 from bot.services.participants.attendance import latest
 from bot.services.participants.body_roles import in_charge
 from bot.services.participants.contacts import are_independent, find_unconfirmed

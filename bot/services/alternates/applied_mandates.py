@@ -1,7 +1,5 @@
 """Apply mandates to decisions, so that deputies and proxies can vote, including on votes that are already open."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime

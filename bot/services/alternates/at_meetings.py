@@ -1,7 +1,5 @@
 """Seat a deputy at a meeting, and give the seat back when its member returns or their item is over."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, replace
 from datetime import datetime

@@ -3,8 +3,6 @@
 The entries are `CoverChoice` rows whose subject is the committee, so at most one request is open.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 

@@ -3,8 +3,6 @@
 This is how a named deputy is called. Other services store an absence or a choice, and `settle_cover` acts on it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from datetime import datetime

@@ -1,7 +1,5 @@
 """The read model of who deputises for whom in a body, and of the reader's own mandates."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime

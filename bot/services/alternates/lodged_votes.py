@@ -1,7 +1,5 @@
 """Store and withdraw the votes that a member lodges for a meeting. Only the member's own withdrawal removes them."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 
 from bot.rules.facts.findings import Refusal

@@ -1,7 +1,5 @@
 """Accept, decline or end a mandate, or limit a standing deputy to the times when their member is away."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Parse and compare how long a mandate lasts: one meeting, a period of days, or until it is ended."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from typing import Protocol

@@ -1,7 +1,5 @@
 """Start and end mandates, which let a deputy or proxy act for a member on more than one decision."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 

@@ -3,8 +3,6 @@
 They are not tied to a decision, so each carries all the data that it shows.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import datetime, timedelta
 

@@ -1,7 +1,5 @@
 """Nominate an alternate for one decision, and record their answer."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from bot.rules.conduct.actors import asks_for_authority

@@ -3,8 +3,6 @@
 That member keeps their own seat.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Check, store, end and restore the deputies and proxies on one vote."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Create committees from their terms, members and meetings. Several are adopted together or not at all."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """Appoint people to seats, places in attendance and offices, end appointments, and announce both."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace

@@ -3,8 +3,6 @@
 While the channel is unavailable, decisions continue, members get direct messages and officers are alerted.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 
 from bot.rules.facts.findings import Finding, Refusal

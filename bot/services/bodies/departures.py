@@ -3,8 +3,6 @@
 A vote's electorate is frozen, so a late departure is stored beside it, and `tx.electorate` allows for that.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime

@@ -3,8 +3,6 @@
 An election that moves an office to another seat makes a new version of the terms.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable
 from contextlib import suppress

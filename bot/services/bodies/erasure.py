@@ -3,8 +3,6 @@
 The audit log says who did it and why, and still verifies. A preview shows no one text that they may not read.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 from collections import Counter

@@ -3,8 +3,6 @@
 A handover can be agreed only while the person who asked for it may still make it.
 """
 
-from __future__ import annotations
-
 from dataclasses import asdict, replace
 from itertools import takewhile
 from zoneinfo import ZoneInfo

@@ -3,8 +3,6 @@
 The Chair, the Vice-Chair, a signatory and a secretary each need that approval.
 """
 
-from __future__ import annotations
-
 from dataclasses import asdict, dataclass, replace
 from zoneinfo import ZoneInfo
 

@@ -3,8 +3,6 @@
 A member who changes seat takes their membership, their cover and their replies to coming meetings with them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta

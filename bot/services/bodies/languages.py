@@ -1,7 +1,5 @@
 """Set the language of a person or a channel, and work out the language and time zones of a message's readers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """List a committee's members and vacancies, put right a member with two places, and keep outside contacts."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime

@@ -1,7 +1,5 @@
 """Set a body's parent: another body in this workspace, or an external one with a contact."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 

@@ -3,8 +3,6 @@
 It writes no audit events, even for refusals, uses up no reference, and is deleted when it ends.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import timedelta
 

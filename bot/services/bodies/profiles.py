@@ -3,8 +3,6 @@
 A new person is stored only if the appointment or nomination that names them succeeds.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from dataclasses import dataclass, replace

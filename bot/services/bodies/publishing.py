@@ -1,7 +1,5 @@
 """A body's publishing setting. Nothing is published until its Chair or a secretary turns it on."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 
 from bot.rules.facts.findings import Finding, Refusal

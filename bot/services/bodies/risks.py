@@ -1,7 +1,5 @@
 """Risks and matters for attention. Anyone in a body can flag one, and it is listed until it is closed."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from bot.rules.facts.findings import Finding, Refusal

@@ -3,8 +3,6 @@
 Nothing here writes. `elections` and `appointments` apply the result.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any

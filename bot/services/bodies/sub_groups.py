@@ -1,7 +1,5 @@
 """Sub-groups: small groups that do one job for a body until an end date."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import date
 

@@ -3,8 +3,6 @@
 Each version applies from a date, and a decision keeps the version that it opened under.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime

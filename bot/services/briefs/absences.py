@@ -3,8 +3,6 @@
 The words after `/quorate away`, `proxy` or `alternate` only preset a form, so a doubt is left blank.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace

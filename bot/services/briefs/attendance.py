@@ -1,7 +1,5 @@
 """Summarise a year's attendance. Those who run a body see every member, and a member sees only their own."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date, timedelta
 from zoneinfo import ZoneInfo

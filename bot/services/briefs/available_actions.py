@@ -1,7 +1,5 @@
 """Work out which commands a person can use, and the ways in which they can have a committee decide something."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date
 

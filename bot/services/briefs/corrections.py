@@ -1,7 +1,5 @@
 """Read what "Correct minutes" and its messages show: drafts, waiting corrections, previews and what can be changed."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace

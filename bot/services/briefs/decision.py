@@ -1,7 +1,5 @@
 """The briefs of a decision, its seats and its comments. They hold no one else's vote until the terms show votes."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Build the read model of a decision and its seats, limited to what one reader may see."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 from datetime import datetime, timedelta

@@ -1,7 +1,5 @@
 """Load the data for a requested document or its covering email, and check that the reader may have it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 from enum import StrEnum

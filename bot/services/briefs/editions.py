@@ -3,8 +3,6 @@
 Minutes are written from the meeting as it was recorded, before any second person has confirmed it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Explain a decision's outcome, and verify stored outcomes against the facts and the audit log."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime

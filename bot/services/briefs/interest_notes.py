@@ -1,7 +1,5 @@
 """Find who took part in a decision despite a sign of an interest, for whoever is asked to sign or confirm it."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace

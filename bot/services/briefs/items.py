@@ -3,8 +3,6 @@
 Corrections that change only what is shown are applied here. The audit log has every version.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime

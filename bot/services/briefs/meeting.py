@@ -1,7 +1,5 @@
 """Build the read model of a meeting: notice, agenda, attendance, quorum, votes, minutes and actions."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Load a meeting's details: its changes and forecast beforehand, and what only the minutes show afterwards."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence

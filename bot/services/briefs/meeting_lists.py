@@ -1,7 +1,5 @@
 """List meetings, and choose the meeting that a user means when they don't name one."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import islice

@@ -3,8 +3,6 @@
 Words that a message stored about some business are read again, because it may have become confidential since.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 

@@ -1,7 +1,5 @@
 """Load the papers that a reader may have with an agenda or a vote: uploads, actions, minutes and reports."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta

@@ -1,7 +1,5 @@
 """Work out a reader's roles in a decision or a meeting, what they may do now, and whether they can see its card."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """Remove from a brief what its reader may not see, so that no page, form or message can show it."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Look up decisions as a reader may see them: one decision, the register, and those to offer in a form."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from datetime import datetime

@@ -3,8 +3,6 @@
 The database narrows a search, and each match is then checked as the reader sees it.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from bisect import insort

@@ -1,7 +1,5 @@
 """Build the data for the set-up form: a draft's values, what is missing and the linter's remarks."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field

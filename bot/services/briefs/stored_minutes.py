@@ -1,7 +1,5 @@
 """Choose the stored minutes, or the secretary's own file, that a reader may have, and check them against the log."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace

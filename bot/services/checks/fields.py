@@ -3,8 +3,6 @@
 A committee has one currency, which is that of its terms in force. It is fixed once there is any cost or budget.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Mapping

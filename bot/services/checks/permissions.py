@@ -1,7 +1,5 @@
 """Who may do what, and when. Services check the `PERMISSIONS` table before they write anything."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import datetime

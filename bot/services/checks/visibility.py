@@ -3,12 +3,11 @@
 Check the `VISIBILITY` table before a page, message or file shows anything. The fields are an allow-list.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import MISSING, Field, fields, is_dataclass, replace
 from enum import StrEnum
-from typing import Any, cast
+from types import NoneType, UnionType
+from typing import Any, cast, get_args, get_origin
 
 from bot.rules.terms.titles import Title
 from bot.services.checks.permissions import Role
@@ -125,7 +124,7 @@ PUBLIC_FIELDS: Mapping[str, frozenset[str]] = {name: frozenset(text.split()) for
 PUBLIC_CLASSES = frozenset({"Body", "Meeting", "Person", "Terms", "MeetingVote", "Outcome", "Outlook", "Quorum"})
 """Classes that are kept whole. They describe the committee, or come from the rules engine, which only counts."""
 
-_EMPTY_BY_TYPE: Mapping[str, object] = {"str": "", "int": 0, "bool": False, "tuple": (), "frozenset": frozenset()}
+_EMPTY_BY_TYPE: Mapping[object, object] = {str: "", int: 0, bool: False, tuple: (), frozenset: frozenset()}
 
 
 class Shown(StrEnum):
@@ -249,10 +248,9 @@ def empty_value(field: Field[Any]) -> object:
         return field.default
     if field.default_factory is not MISSING:
         return field.default_factory()
-    annotation = field.type.__name__ if isinstance(field.type, type) else str(field.type)
-    if annotation.endswith("| None"):
+    kind = get_origin(field.type) or field.type
+    if kind is UnionType and NoneType in get_args(field.type):
         return None
-    type_name = annotation.partition("[")[0]
-    if type_name not in _EMPTY_BY_TYPE:
+    if kind not in _EMPTY_BY_TYPE:
         raise TypeError(f"Cannot hide the field {field.name!r}: give it a default, or list it in PUBLIC_FIELDS")
-    return _EMPTY_BY_TYPE[type_name]
+    return _EMPTY_BY_TYPE[kind]

@@ -4,8 +4,6 @@ A ruling applies to the whole matter, and changing one that has applied on an ea
 member to abstain counts as a ruling, and can be reversed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from typing import Any

@@ -1,7 +1,5 @@
 """Record an interest for a member, who declared it aloud at a meeting or sent it by email or phone."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass, replace
 from datetime import datetime

@@ -1,7 +1,5 @@
 """List and load the votes and agenda items in which an interest can be declared, behind one interface."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta

@@ -1,7 +1,5 @@
 """The read model for the check of a pasted agenda."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from bot.services.briefs.meeting import MeetingBrief, brief_of_house

@@ -1,7 +1,5 @@
 """Take back a motion that was entered wrongly, and enter it again through the same services as the first time."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 

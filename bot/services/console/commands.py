@@ -1,7 +1,5 @@
 """The commands of "Run meeting" that have no other service, and the guard against an out-of-date screen."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from decimal import Decimal

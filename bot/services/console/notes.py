@@ -3,8 +3,6 @@
 Slack does not say what a screen held when it was closed, so drafts are kept as they change.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass, replace

@@ -1,7 +1,5 @@
 """The read model of "Run meeting": the step, and what one reader needs in order to take it."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace

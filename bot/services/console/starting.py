@@ -1,7 +1,5 @@
 """Start a meeting and record who has come, in one transaction."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 

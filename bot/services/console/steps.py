@@ -1,7 +1,5 @@
 """Work out a meeting's next step from stored facts. It is the same for everyone who runs the meeting."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Collection
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Check corrections against a meeting's record, apply them, count everything again and say what changed."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace

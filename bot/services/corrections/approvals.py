@@ -3,8 +3,6 @@
 Their text stays fixed, but they go to the next meeting to be approved again.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """Correct who was at each item of a meeting, and seat or unseat the deputies whom that affects."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime

@@ -3,8 +3,6 @@
 That person is chosen from the record as it stood before the corrections.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Sequence
 from dataclasses import asdict, dataclass, replace
 from hashlib import sha256

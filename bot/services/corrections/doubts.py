@@ -1,7 +1,5 @@
 """Let the next meeting settle what is still in doubt about a meeting's record, before it approves those minutes."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass, replace
 

@@ -6,8 +6,6 @@ The log keeps every version. A decision's row holds its latest result, and the d
 correction is being applied.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from itertools import takewhile

@@ -1,7 +1,5 @@
 """Correct an interest and the ruling on it, and find who must agree if that would lift a bar."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from dataclasses import replace

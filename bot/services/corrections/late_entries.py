@@ -1,7 +1,5 @@
 """Correct a meeting for what arrives late: an interest, attendance, proxy votes or an answer about a deputy."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 

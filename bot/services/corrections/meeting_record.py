@@ -1,7 +1,5 @@
 """Read what a meeting decided and who was at each item, and correct who chaired it."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime

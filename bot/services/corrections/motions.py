@@ -3,8 +3,6 @@
 After a slip, a motion waits for the second person that a right entry would have needed, and for no other.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, replace

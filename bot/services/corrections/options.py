@@ -3,8 +3,6 @@
 The forms offer this, and the checks accept it. A correction to a heading extends to its parts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 

@@ -1,7 +1,5 @@
 """Count a meeting's ratifications again, after a correction or a member's answer about their deputy."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Reopen a meeting that was closed too early."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from bot.rules.facts.findings import Finding, Refusal

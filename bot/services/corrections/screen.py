@@ -1,7 +1,5 @@
 """The data that "Correct minutes" and its messages are rendered from. It is already redacted for its reader."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 

@@ -8,8 +8,6 @@ list, and is found only by its ID or with `tx.removed_motions`. A slip can delet
 other. A motion's form logs what joining two matters changed, so that a slip can separate them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from bot.rules.facts.findings import Outcome

@@ -1,7 +1,5 @@
 """Move open votes and requests between a member and their deputy or proxy, as a period begins or ends."""
 
-from __future__ import annotations
-
 from bot.rules.conduct.meetings import sets_agenda
 from bot.services.alternates.applied_mandates import LIMIT, BeginMandates, begin_mandates
 from bot.services.alternates.chairs_deputy import close_needless_request

@@ -3,8 +3,6 @@
 An inquorate or tied vote is extended, held again or referred to the parent committee if the terms say so.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, fields, replace
 from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo

@@ -3,8 +3,6 @@
 Officers change budgets, and everyone in the committee can read them. Each move is a new fact, so it can be undone.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, time, timedelta

@@ -1,7 +1,5 @@
 """The chair's steps after a vote closes: give or decline the casting vote, or let it lapse, and confirm the result."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """Refuse or hold a chair's action in which the Chair may have a conflict, and withdraw one that was taken."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime

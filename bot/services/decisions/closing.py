@@ -1,7 +1,5 @@
 """Close a decision, at its deadline or early. It closes once, and only a correction changes the stored outcome."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 

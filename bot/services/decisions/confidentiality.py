@@ -1,7 +1,5 @@
 """Lift a decision's confidentiality, because it was marked by mistake or the reason no longer applies."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from bot.rules.facts.findings import Refusal

@@ -1,7 +1,5 @@
 """Confirm or refuse a result that someone else recorded, or that waits on a rule which Quorate can't check."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from bot.rules.facts.findings import Finding, Refusal

@@ -4,8 +4,6 @@ A replacement needs the type for the larger of the two costs. Spending is put to
 proposal cannot be carried and counted twice.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator

@@ -4,8 +4,6 @@ An edit keeps the votes and what was frozen. A correction withdraws the decision
 Chair can extend a vote once, while someone has yet to vote.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

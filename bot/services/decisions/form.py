@@ -1,7 +1,5 @@
 """Validate the form for a new decision against the terms, report each problem at its field, and store its files."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta

@@ -1,7 +1,5 @@
 """The data for proposing a decision: the form's options, the submitted form and the validated draft."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field, fields
 from datetime import date, datetime

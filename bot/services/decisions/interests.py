@@ -4,8 +4,6 @@ A ruling sets votes aside, restores them or changes a closed outcome. An interes
 changes hands. One that is found after a decision brings a warning, and the count stands.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta

@@ -1,7 +1,5 @@
 """Bring one decision's electorate and ballots into line with the departures that were entered late."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.services.decisions.interests import reseat_interests

@@ -1,7 +1,5 @@
 """Let a member object to a vote that was recorded for them, or deny that they were present or agreed."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 

@@ -3,8 +3,6 @@
 Opening a decision freezes its terms, text and electorate.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """Find where a person may open a decision, and the deadlines and budgets that they can choose."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo

@@ -1,7 +1,5 @@
 """Keep the notice of a meeting's ratifications true when the meeting is moved, cancelled or due to start."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """Let a member or secretary propose a vote between meetings. Someone who may start one does so, or declines."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 

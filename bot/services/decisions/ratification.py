@@ -1,7 +1,5 @@
 """Store a meeting's answer to a request for ratification. The answer is final unless it depends on a ruling."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Tell members how someone else's record counts them at a meeting, and apply a denial to its other business."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime

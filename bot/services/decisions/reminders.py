@@ -1,7 +1,5 @@
 """Ask members to read and vote, remind those who have not, and warn before a vote closes without a quorum."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta

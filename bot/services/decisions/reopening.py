@@ -1,7 +1,5 @@
 """Reopen an ended matter as a new decision, and notify a decision's participants."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 
 from bot.rules.facts.findings import Finding, Result

@@ -3,8 +3,6 @@
 A rescission takes the rule of the decision that it rescinds. A replacement for spending must have a cost too.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.rules.decision.money import find_current_class

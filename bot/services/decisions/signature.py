@@ -3,8 +3,6 @@
 A chair's action or an urgent vote is chased within hours, so that it is signed on the same day.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime, time, timedelta

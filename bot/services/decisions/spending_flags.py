@@ -1,7 +1,5 @@
 """Flag a decision as spending. Any voting member can do so until the close, and the financial rules then apply."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Tell people when spending must stop or may resume, and ask how much was already committed."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from bot.rules.facts.findings import Finding, Refusal, Result

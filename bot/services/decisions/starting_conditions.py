@@ -1,7 +1,5 @@
 """Check a decision that is reported as spending against what that type of spending needs before it can start."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from bot.rules.conduct.actors import unconsulted, wrong_meeting

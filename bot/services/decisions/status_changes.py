@@ -4,8 +4,6 @@ Slack notifies no one of an edit. So the store calls `announce_changes` at the e
 decisions whose messages it redraws. Only their status is compared, so no service has to say what it may have changed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 

@@ -3,8 +3,6 @@
 The record has the file's content, which can be erased, and a hash that identifies it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import date, datetime

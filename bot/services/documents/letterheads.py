@@ -1,7 +1,5 @@
 """Store, preview and remove a body's letterhead: the Word file used as the template for its documents."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from bot.rules.facts.findings import Finding, Refusal

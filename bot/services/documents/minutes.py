@@ -1,7 +1,5 @@
 """Store a meeting's minutes for every kind of reader: the draft when it is sent, and that draft when approved."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, replace

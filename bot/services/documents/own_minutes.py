@@ -1,7 +1,5 @@
 """Use a secretary's own file as a meeting's minutes, keep it when the record changes, and add a public copy."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from functools import partial
 

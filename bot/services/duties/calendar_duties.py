@@ -1,7 +1,5 @@
 """Calendar duties: reviews, plans, reports, budgets and members' annual confirmations."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from bot.rules.calendar.duties import Due, duty_of

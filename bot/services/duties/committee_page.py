@@ -1,7 +1,5 @@
 """The read model for a committee's page, including its meetings and business in the coming year."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta

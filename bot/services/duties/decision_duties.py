@@ -3,8 +3,6 @@
 An ended decision with nothing outstanding is skipped until someone acts on it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta

@@ -1,7 +1,5 @@
 """The `Duty` model, its stored form in a digest, and the people who own each duty."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime

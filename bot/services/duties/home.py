@@ -1,7 +1,5 @@
 """The read model for the Home tab: the reader's tasks, open votes, coming meetings, roles and committees."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace

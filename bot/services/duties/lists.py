@@ -1,7 +1,5 @@
 """List a person's own tasks or all of a committee's, open one task, and remind the people who have it."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta

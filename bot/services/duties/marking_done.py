@@ -1,7 +1,5 @@
 """Mark a duty as done or not needed, tell those who must know, and undo that."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo

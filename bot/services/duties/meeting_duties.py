@@ -1,7 +1,5 @@
 """Derive the duties to call a meeting, and those before, during and after it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from datetime import date, datetime, timedelta

@@ -1,7 +1,5 @@
 """Duties about membership and attendance: alternates, vacant seats, absent members and calling the next meeting."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator, Mapping
 from dataclasses import replace
 from datetime import date, timedelta

@@ -1,7 +1,5 @@
 """Send a report, plan or minutes to the parent body, notify its officers and add it to its next agenda."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import datetime
 

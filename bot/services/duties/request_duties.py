@@ -1,7 +1,5 @@
 """Derive the duties to answer a request: to deputise, confirm a deputy, rule, or approve a change or a draft."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 from datetime import date, datetime

@@ -1,7 +1,5 @@
 """Load the snapshot of a committee from which its duties are derived, in batches when there are several."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta

@@ -6,8 +6,6 @@ An entry lasts until the committee's or its parent's audit log grows, or a deadl
 an hour at most.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from datetime import datetime, timedelta

@@ -1,7 +1,5 @@
 """Works out the open duties of a body from its terms, calendar, meetings and decisions. Duties are never stored."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta

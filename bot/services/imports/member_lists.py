@@ -1,7 +1,5 @@
 """Parse a list of members against the terms and the workspace, and ask about anything ambiguous."""
 
-from __future__ import annotations
-
 import hashlib
 import re
 from collections import Counter

@@ -1,7 +1,5 @@
 """Work out the role and place of each row in a list of members, and find anyone else whom the row names."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace

@@ -3,8 +3,6 @@
 A title that only resembles a role's is never taken as that role. It presets a question.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import takewhile

@@ -3,8 +3,6 @@
 They are stored as written, marked as imported, and never recounted.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace

@@ -3,8 +3,6 @@
 Each problem is reported by sheet and row. A stored record is paired with one row at most.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """A parsed list of members: who holds each place and since when, with questions about unclear rows."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import StrEnum

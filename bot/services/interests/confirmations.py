@@ -3,8 +3,6 @@
 The Chair is told who has not answered. No one is removed for that.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 from zoneinfo import ZoneInfo

@@ -1,7 +1,5 @@
 """Declare, change or end a standing interest, or record that there is nothing to declare."""
 
-from __future__ import annotations
-
 from dataclasses import asdict, dataclass, replace
 from datetime import date, datetime
 

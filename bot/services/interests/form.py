@@ -1,7 +1,5 @@
 """Parse and validate the form for declaring an interest."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Protocol

@@ -3,8 +3,6 @@
 An interest's details may be published only after that notice.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta

@@ -1,7 +1,5 @@
 """The read model of a body's register of interests: declarations, nil returns and outstanding confirmations."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass, replace
 from datetime import date, datetime

@@ -3,8 +3,6 @@
 `funding_of` gives the balances at the time of a decision, and not today's.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime

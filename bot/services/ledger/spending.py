@@ -6,8 +6,6 @@ reader may read.
 After changing a result, call `redraw_earlier`, which announces the change to earlier versions of the proposal.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace

@@ -3,8 +3,6 @@
 An item has the same number on every screen, message and paper. A heading includes its parts.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace

@@ -4,8 +4,6 @@ Both belong to the matter, so they survive when business comes back. Each vote r
 can be recounted.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime

@@ -3,8 +3,6 @@
 Only the words that name the subject are compared. A match only leads to a question, so a near miss counts as a match.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 When a member comes back their cover ends, votes already cast stand, and a named deputy stays named.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime

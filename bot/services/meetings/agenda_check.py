@@ -3,8 +3,6 @@
 A renamed item keeps its matter, and its title goes through the same checks as a new item's.
 """
 
-from __future__ import annotations
-
 import hashlib
 from base64 import b32encode
 from collections import Counter

@@ -3,8 +3,6 @@
 Every change is saved and logged at once. Whatever needs agreement goes first to those who set the agenda.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum

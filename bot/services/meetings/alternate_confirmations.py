@@ -1,7 +1,5 @@
 """Let a member confirm or deny that they sent the alternate who was recorded for them at a meeting."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 
 from bot.rules.facts.findings import Finding, Refusal, Waiting

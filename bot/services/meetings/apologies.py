@@ -1,7 +1,5 @@
 """Follow up a member's apologies: ask for an alternate, a proxy or their views, and who will take the chair."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime

@@ -3,8 +3,6 @@
 Hands that were recorded by mistake are set aside here, and those present are asked to vote in Slack.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """Suggest dates for a meeting, draft it, and call it with the notice that the terms require."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 from itertools import chain

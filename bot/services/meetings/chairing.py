@@ -1,7 +1,5 @@
 """Start a meeting, record who is in the chair, and hand the chair over for one item."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 
 from bot.rules.conduct.meetings import may_take_chair

@@ -1,7 +1,5 @@
 """Check and close a vote at a meeting, update its agenda item, and record how a casting vote was used."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta

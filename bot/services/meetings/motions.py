@@ -1,7 +1,5 @@
 """Put a motion to a meeting after checking that it is in order, and record a show of hands on it."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, fields, replace
 

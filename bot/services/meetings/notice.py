@@ -3,8 +3,6 @@
 No one is sent anything when a meeting that has already been held is entered.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import datetime

@@ -3,8 +3,6 @@
 The member is always told. A change of cover needs a reason, and a second officer is told too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 

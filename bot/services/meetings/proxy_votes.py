@@ -1,7 +1,5 @@
 """Lodge a member's proxy votes on a meeting's items, and let them dispute any that an officer lodged for them."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime

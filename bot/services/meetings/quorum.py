@@ -1,7 +1,5 @@
 """Work out whether those present at a meeting are a quorum, and whether they are enough to carry a motion."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 

@@ -3,8 +3,6 @@
 If the meeting was not run in Quorate, the attendance that the form gives is kept as the meeting's own.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import astuple, dataclass, replace

@@ -1,7 +1,5 @@
 """Record after a meeting, all at once, who was present and the outcome of each decision that it was to ratify."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta

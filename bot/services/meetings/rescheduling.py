@@ -4,8 +4,6 @@ A new date or time has its notice checked again, and apologies and cover follow 
 everyone whom the terms name.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from datetime import date, datetime

@@ -1,7 +1,5 @@
 """Take a meeting through its agenda item by item, finish or defer what is left, and close it."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace

@@ -4,8 +4,6 @@ A motion that replaces nothing is a proposal of its own. One that is entered aft
 decided in the meantime.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace

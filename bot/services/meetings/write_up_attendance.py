@@ -1,7 +1,5 @@
 """Ask who was there for an item that a write-up enters out of turn, and store the answer as arrivals and departures."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Iterator, Mapping, Sequence

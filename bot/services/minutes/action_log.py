@@ -1,7 +1,5 @@
 """Read the action log: the actions that one reader may see, and what they may do with each."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from zoneinfo import ZoneInfo
 

@@ -3,8 +3,6 @@
 Changing an action corrects the draft minutes, until a later meeting has started and the log moves on.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """Copy minutes to the non-members whom the terms name, follow each email, and release approved minutes."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Any

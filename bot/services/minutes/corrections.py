@@ -3,8 +3,6 @@
 Approved minutes list only some corrections. The drafts and the audit log have them all.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from zoneinfo import ZoneInfo

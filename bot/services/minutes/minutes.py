@@ -3,8 +3,6 @@
 Someone can also record that they wrote down the audit log's verification code, which makes tampering detectable.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import timedelta

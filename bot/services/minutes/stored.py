@@ -3,8 +3,6 @@
 Nothing but an erasure ever changes an approved text.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Mapping

@@ -1,7 +1,5 @@
 """Confirm everything in a write-up with one answer, or refuse a part of it."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
 

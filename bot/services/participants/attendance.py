@@ -3,8 +3,6 @@
 Minutes, notes, registers and the rules on absence all read it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta

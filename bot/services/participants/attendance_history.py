@@ -1,7 +1,5 @@
 """Work out how each seat was filled at past meetings, and who has missed too many meetings or votes."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import date, datetime

@@ -1,7 +1,5 @@
 """Batch the reads of many bodies or decisions, so that each query runs once for all of them."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 
 from storage.facts import Body, Decision

@@ -1,7 +1,5 @@
 """Look up a person's roles in a body, the people who belong to it, and the places to which they are appointed."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping

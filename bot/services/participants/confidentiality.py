@@ -1,7 +1,5 @@
 """Check who may read a confidential decision or agenda item. Everyone else gets a redacted copy."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

@@ -4,8 +4,6 @@ Names are compared without titles, accents or case, because people type them dif
 channel message instead of a message for each member.
 """
 
-from __future__ import annotations
-
 import difflib
 import re
 import unicodedata

@@ -1,7 +1,5 @@
 """Who is away, and which deputies and proxies are current, in force at a moment, or cover a meeting."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta

@@ -1,7 +1,5 @@
 """Work out a person's role in a decision, and who is present if it is put to a meeting."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import timedelta

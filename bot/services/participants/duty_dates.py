@@ -1,7 +1,5 @@
 """Work out when a body's calendar duties fall due, under the terms in force on each day."""
 
-from __future__ import annotations
-
 from datetime import date
 from zoneinfo import ZoneInfo
 

@@ -4,8 +4,6 @@ What happened at a meeting is dated by the meeting, whenever it was entered. It 
 held once its attendance has been recorded, by any route.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace

@@ -4,8 +4,6 @@ What a deputy covers decides which confidential business they read. Cover that h
 powers, but the meeting's record needs it.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Container, Iterable, Mapping
 from dataclasses import dataclass, replace

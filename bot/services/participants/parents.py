@@ -1,7 +1,5 @@
 """Find a body's parent committee, which is either in this workspace or outside it with a contact."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from bot.rules.schema.calendar import PARENT, PARENT_CHAIR

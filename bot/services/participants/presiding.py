@@ -3,8 +3,6 @@
 Only someone who may rule on an interest can relax the ruling that bars its member.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 

@@ -4,8 +4,6 @@ An instructed vote belongs to its member, whoever holds the proxy. On a decision
 count it instead of a deputy's, and earlier results recount as they did.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date

@@ -1,7 +1,5 @@
 """Say who has declared an interest in a vote or an agenda item, who is ruled out, and what awaits a ruling."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 

@@ -1,7 +1,5 @@
 """Look up who held a body's seats and offices at a given time, allowing for elections, moves and late departures."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace

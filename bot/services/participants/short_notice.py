@@ -3,8 +3,6 @@
 Consent comes from those who were members when notice was given, so a later appointment changes nothing.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Work out a viewer's roles in a body, and which of its decisions and members they may know of."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """Ask for a meeting, by a petition, one member's request or a secretary's draft."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import date, datetime

@@ -1,7 +1,5 @@
 """Add a member's support to a petition, and call the meeting or open or stop the vote once it has enough."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Check who may download the auditor's export of a body's whole record."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from bot.rules.facts.findings import Finding

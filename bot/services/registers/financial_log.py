@@ -1,7 +1,5 @@
 """Build a year's financial log: spending decisions, their budgets and the meetings that they went to."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace

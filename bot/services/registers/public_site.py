@@ -1,7 +1,5 @@
 """Load the data for a body's public site: its decisions, approved minutes and members."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 

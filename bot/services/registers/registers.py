@@ -3,8 +3,6 @@
 Decisions are read in batches. Every member has a line of interests, even if they have declared nothing.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace

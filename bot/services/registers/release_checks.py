@@ -1,7 +1,5 @@
 """Find the results, votes and balances that an earlier release may have got wrong, for officers to check."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """The reader and the period of a register or report, and the names that its readers may know."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta

@@ -1,7 +1,5 @@
 """Build a person's calendar for Slack and for their private feed, and keep emailed invitations up to date."""
 
-from __future__ import annotations
-
 import hmac
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Build a person's daily digest from the duties that are still outstanding, and refresh it as they are done."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime

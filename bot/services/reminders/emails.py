@@ -1,7 +1,5 @@
 """What delivery needs to email someone outside Slack: how to address them, and whom to tell if it can't."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta

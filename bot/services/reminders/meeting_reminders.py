@@ -1,7 +1,5 @@
 """Remind members of a meeting on the working day before it, and warn when it will lack a quorum."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta

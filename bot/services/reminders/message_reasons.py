@@ -1,7 +1,5 @@
 """Message metadata for the demo that explains why each message was sent: its trigger, subject and clause."""
 
-from __future__ import annotations
-
 from bot.services.briefs.decision import DecisionBrief
 from bot.services.checks.permissions import TERMS_SECTIONS
 from bot.services.reminders.digests import DigestBrief

@@ -1,7 +1,5 @@
 """Each person's notification setting: everything, only requests, or requests in one morning digest."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from enum import StrEnum

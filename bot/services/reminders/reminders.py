@@ -1,7 +1,5 @@
 """Choose the days on which a task is in someone's digest, and decide when to send a reminder that was held up."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Container, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace

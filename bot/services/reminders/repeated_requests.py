@@ -1,7 +1,5 @@
 """Avoid asking someone for what another of their messages already asks, or for what they have just answered."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta

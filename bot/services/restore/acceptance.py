@@ -4,8 +4,6 @@ Open votes are withdrawn and can be started again. Deadlines move, so that a los
 again. A decision whose change can't be repeated is stopped until an officer confirms it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta

@@ -3,8 +3,6 @@
 References that were, or may have been, given out after the backup are skipped.
 """
 
-from __future__ import annotations
-
 import json
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence

@@ -5,8 +5,6 @@ request's IDs, reference or channel. A request that it lets through carries `Act
 has a held one. The audit log also refuses writes, and `require_no_hold` refuses documents.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime

@@ -3,8 +3,6 @@
 Every lost event is reported unless it is excused here. The people concerned are told only the type of change.
 """
 
-from __future__ import annotations
-
 import json
 from collections import defaultdict
 from collections.abc import Iterable, Mapping

@@ -1,7 +1,5 @@
 """Keep in force whatever was erased, hidden, withdrawn or refused after the backup was made."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections import defaultdict

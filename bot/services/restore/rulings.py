@@ -1,7 +1,5 @@
 """Find the rulings and declarations that a restore lost. Those that could stop someone acting are put back."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, replace

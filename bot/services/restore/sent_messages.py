@@ -1,7 +1,5 @@
 """Correct the Slack messages that were sent or changed after the backup."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime

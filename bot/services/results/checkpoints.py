@@ -1,7 +1,5 @@
 """Checkpoints of a body's audit log. Each has a four-word verification code that changes if the log does."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 from storage.facts import Checkpoint

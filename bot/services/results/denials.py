@@ -1,7 +1,5 @@
 """Apply the statements of members who deny how they were counted at a meeting, and say how each one ended."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator
 from dataclasses import dataclass, replace
 from itertools import product

@@ -1,7 +1,5 @@
 """Find out whether a closed decision is disputed, has been replaced, or can be rescinded."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, replace

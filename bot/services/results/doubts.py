@@ -1,7 +1,5 @@
 """Find the results at a meeting that depend on an unconfirmed deputy, an unused proxy vote or a correction."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Mapping
 from dataclasses import dataclass, replace
 from enum import Enum, auto

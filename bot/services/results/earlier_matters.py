@@ -1,7 +1,5 @@
 """Find the earlier matters that new business may continue or replace, and read a form's answers about them."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence

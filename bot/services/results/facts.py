@@ -4,8 +4,6 @@ These include which votes count after a late departure, and the order in which d
 A proxy is binding if the member chose the vote, and no cover overrides it.
 """
 
-from __future__ import annotations
-
 import json
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence

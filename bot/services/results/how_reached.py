@@ -1,7 +1,5 @@
 """Work out what a count does not show: who proposed a decision, how it was reached, and whether voters are named."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Look up what a meeting recorded besides motions: entries for a second person, reopenings and drafts of minutes."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Work out a decision's outcome, as announced or as it is now, and the approvals that it still needs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime

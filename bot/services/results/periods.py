@@ -3,8 +3,6 @@
 Whether a vote closes early does not depend on how anyone voted, so it may be shown.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta

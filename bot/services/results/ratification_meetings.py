@@ -1,7 +1,5 @@
 """Find the meeting that is asked to ratify a decision, and the people who record its answer."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date, datetime
 from zoneinfo import ZoneInfo

@@ -1,7 +1,5 @@
 """Judge how a meeting voted on a ratification, and convert that vote for the audit log."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from dataclasses import asdict, dataclass, field, replace
 

@@ -1,7 +1,5 @@
 """Follow each matter that is referred, deferred or sent to the dispute procedure, until it comes back or ends."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import date

@@ -1,7 +1,5 @@
 """The roll of a meeting: who may vote, who is present, who acts for whom, and who took part in each result."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime

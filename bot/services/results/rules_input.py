@@ -1,7 +1,5 @@
 """Build the input of the rules engine: `load_facts` reads a decision's rows, and `build_record` converts them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import asdict, replace
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Say when one person's word is not enough for a result, and choose who confirms it."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Check who may name authorised signatories: the officers of the responsible body, but never themselves."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 

@@ -6,8 +6,6 @@ Every read model of a decision has it as `status`, and a service calls `read_sta
 decides a status. Signing, ratifying and the ledger read the outcome instead.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, replace
 from datetime import datetime

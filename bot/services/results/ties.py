@@ -1,7 +1,5 @@
 """Work out who has the casting vote on a tied decision or ratification, until when, and why it lapses."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 from datetime import datetime

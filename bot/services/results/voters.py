@@ -3,8 +3,6 @@
 No one is asked for a vote that would not count.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from zoneinfo import ZoneInfo
 

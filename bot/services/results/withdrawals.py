@@ -1,7 +1,5 @@
 """Check who may withdraw or amend an open vote or a chair's action, and describe an action that was withdrawn."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime

@@ -6,8 +6,6 @@ held summary is the batch's only record. A vote that is taken in Slack has its o
 to a motion once its batch is no longer held.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 

@@ -4,8 +4,6 @@ If the Chair submits a draft a secretary must approve it, and the reverse. Rules
 own answers to the worked examples, and keep a running committee's role IDs.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """Start, edit and discard the draft in which a committee is set up or its terms are changed, and fill its blanks."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import re

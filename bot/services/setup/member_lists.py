@@ -1,7 +1,5 @@
 """Preview a pasted list of members, ask what it can't say, and fit the draft's roles and people to it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace

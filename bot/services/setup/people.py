@@ -3,8 +3,6 @@
 A signatory who is named by address takes part by email, because a contact can't sign.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace

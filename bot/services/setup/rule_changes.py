@@ -3,8 +3,6 @@
 The currency follows the country, until a cost or a budget fixes it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any

@@ -1,7 +1,5 @@
 """Offer existing bodies a majority of votes, real spending thresholds or updated shipped terms."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Hold a result for a second person, or for a rule that Quorate can't check, and ask someone to confirm it."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Queue the messages that deliver files, and recall a file once something in it is made confidential or erased."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass

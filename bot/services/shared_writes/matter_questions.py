@@ -1,7 +1,5 @@
 """Record the links that a form made or denied, and put the open questions to the Chair."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from bot.services.matters.interests import list_interests

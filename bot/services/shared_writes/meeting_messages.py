@@ -1,7 +1,5 @@
 """Queue the messages about a meeting: its notice, agenda and panel, and the summaries and receipts of its record."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from datetime import datetime

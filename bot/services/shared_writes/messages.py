@@ -5,8 +5,6 @@ aloud are held, so that its recorder can put a slip right. The time allowed for 
 sent.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime
 

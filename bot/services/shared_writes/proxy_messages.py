@@ -1,7 +1,5 @@
 """Keep a member's receipt for their proxy votes, and tell them if their deputy or holder is missing a meeting."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.services.participants.attendance import load_attendance_list

@@ -1,7 +1,5 @@
 """Refuse an act: record only that it was refused, and tell the person which clause prevents it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Find out what a service would do, without keeping any of it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from storage.transaction import Transaction

@@ -1,7 +1,5 @@
 """Freeze a body after a backup is restored, until an officer accepts the loss of later changes."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from dataclasses import dataclass

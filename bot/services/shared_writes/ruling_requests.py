@@ -1,7 +1,5 @@
 """Request each ruling from the people who can give it, and tell people when an earlier ruling applies again."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import datetime

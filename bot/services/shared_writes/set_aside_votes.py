@@ -3,8 +3,6 @@
 If the terms limit how many deputies act at once, a vote goes back to the member while others fill the places.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from enum import StrEnum

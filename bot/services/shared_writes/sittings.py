@@ -3,8 +3,6 @@
 The times at which it started and ended are only for the minutes, and nothing is counted by them.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta

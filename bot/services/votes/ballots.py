@@ -1,7 +1,5 @@
 """Cast a ballot: store the vote, or refuse it and cite the clause that prevents it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from bot.rules.conduct.votes import may_cast

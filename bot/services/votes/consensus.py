@@ -1,7 +1,5 @@
 """The consensus round before a vote. Each member says whether they agree, and the chair can move on to a vote."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 

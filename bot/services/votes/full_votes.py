@@ -1,7 +1,5 @@
 """Turn a proposal that could pass in silence into a full vote, if a member asks, votes against or had no time."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime

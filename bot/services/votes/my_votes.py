@@ -1,7 +1,5 @@
 """List a person's own votes, and work out which decision a typed command refers to. Read-only."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import datetime
 from difflib import get_close_matches

@@ -1,7 +1,5 @@
 """Store petitions, count their supporters, and hold a new decision until it has its seconder or sponsors."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 

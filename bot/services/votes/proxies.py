@@ -3,8 +3,6 @@
 A ballot in the member's own seat overrides their proxy.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 
 from bot.rules.conduct.actors import may_be_free

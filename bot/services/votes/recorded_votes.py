@@ -1,7 +1,5 @@
 """Let the secretariat record a vote received by phone, email or letter. The member gets a receipt."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 

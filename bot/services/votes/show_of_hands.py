@@ -1,7 +1,5 @@
 """List who can raise a hand, and check and store a show of hands, either by name or as three numbers."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import astuple, dataclass, field, replace
 from datetime import datetime

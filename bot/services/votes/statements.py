@@ -1,7 +1,5 @@
 """Record what members say on a decision besides their votes: comments, positions, views and limits of authority."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 

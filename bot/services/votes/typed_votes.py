@@ -1,7 +1,5 @@
 """Detect messages that look like votes, and send their authors the real buttons. Typed text never counts as a vote."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from dataclasses import dataclass

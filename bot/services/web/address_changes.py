@@ -4,8 +4,6 @@ Whoever reads the mailbox can vote in all the person's committees. So someone el
 people of each committee agree, and one's own only when the new address has been used to sign in.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from itertools import combinations

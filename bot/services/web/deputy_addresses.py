@@ -1,7 +1,5 @@
 """Confirm or refuse a deputy's email address, and keep requests about addresses with those who can answer them."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from bot.rules.facts.findings import Finding, Refusal

@@ -3,8 +3,6 @@
 The page's answer to a button is stored in the inbox, like the result of any other request.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from bot.rules.conduct.votes import may_deputise_from

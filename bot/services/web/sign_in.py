@@ -1,7 +1,5 @@
 """Sign a browser in with a one-time code, list and sign out browsers, and move a person to Slack."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from hmac import compare_digest

@@ -1,7 +1,5 @@
 """Run a case's facts through the rules, and return the results under the keys that a case can expect."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from datetime import date, datetime

@@ -1,7 +1,5 @@
 """The schema of a case about a decision or an act: the facts that it may state and the results it may expect."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from datetime import date, datetime

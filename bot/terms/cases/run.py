@@ -1,7 +1,5 @@
 """Read a file of cases strictly, and compare the results that they expect with those that the terms give."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass

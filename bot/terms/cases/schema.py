@@ -1,7 +1,5 @@
 """Generate the JSON Schema for a file of cases, which editors use for completion and validation."""
 
-from __future__ import annotations
-
 from typing import Any, get_args
 
 from pydantic.json_schema import GenerateJsonSchema, JsonSchemaValue, models_json_schema

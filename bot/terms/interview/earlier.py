@@ -1,7 +1,5 @@
 """Build terms from the ten questions, or the unfinished interview, that an earlier release left in a draft."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, Any

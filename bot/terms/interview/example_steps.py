@@ -1,7 +1,5 @@
 """Ask the worked examples, and reopen a topic when an answer differs from Quorate's."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Choose the worked examples that tell a draft's rules from every likely rival, each with the engine's outcome."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """Parse the numbers, shares, periods and frequencies that people type, in English or Welsh."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from typing import Literal

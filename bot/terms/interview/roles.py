@@ -1,7 +1,5 @@
 """Parse a committee's roles from a typed list, and find the Chair and Vice-Chair."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections import Counter

@@ -1,7 +1,5 @@
 """Turn validated answers into a quorum, majorities and the sections of a terms file, in no particular language."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any

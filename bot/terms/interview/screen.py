@@ -1,7 +1,5 @@
 """One step of the interview, already worded, for Slack or a terminal to render."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Literal
 

@@ -1,7 +1,5 @@
 """Which sentences are shown for each rule, and which are still to be accounted for."""
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 

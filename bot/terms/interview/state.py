@@ -1,7 +1,5 @@
 """An interview in progress: its documents, what they seem to say, and what the secretary has confirmed."""
 
-from __future__ import annotations
-
 import hashlib
 from collections import Counter, defaultdict
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """The order of an interview's steps: which is open, how each is shown, and what submitting it does."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING
 

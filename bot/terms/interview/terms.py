@@ -1,7 +1,5 @@
 """What a finished interview gives: a terms file that cites the committee's sentences, its cases and a summary."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any

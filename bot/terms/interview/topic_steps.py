@@ -1,7 +1,5 @@
 """Render a topic with the committee's own sentences, and save its answers and the sentences that they follow."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The interview's topics, their questions and when each applies, and the validation of the answers."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Literal

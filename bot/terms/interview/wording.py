@@ -1,7 +1,5 @@
 """Put the answers and the worked examples into words."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date

@@ -1,7 +1,5 @@
 """The last step of setting up a committee, and the forms in which a second person checks and approves its rules."""
 
-from __future__ import annotations
-
 import hashlib
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Messages about a committee itself: approval, new terms of reference, appointments and departures."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date, datetime

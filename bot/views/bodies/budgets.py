@@ -1,7 +1,5 @@
 """Show a committee's budgets and balances, with the forms that change them or move spending between them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from datetime import date
 

@@ -1,7 +1,5 @@
 """The alerts about a lost channel or an undeliverable message, and the welcome for a member who uses email."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from bot.services.bodies.channels import LATE, NOT_DRAWN

@@ -1,7 +1,5 @@
 """Summarise a set-up draft for its author and its approver: gaps, changed clauses, rules and people."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """The form for erasing text or a person, its preview, and the sentences that report the result."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any

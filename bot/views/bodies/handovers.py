@@ -1,7 +1,5 @@
 """Say what a change of office does, and ask a second person to approve handing over a powerful role."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from bot.services.bodies.handovers import HandoverAsked

@@ -1,7 +1,5 @@
 """Render the form for uploading a body's Word letterhead, and the messages that accept or reject it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from bot.documents.writers.letterhead import Problem

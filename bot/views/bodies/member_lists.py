@@ -3,8 +3,6 @@
 Who has a vote is never preset from the list.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date

@@ -1,7 +1,5 @@
 """The pages that preview the public site and turn it on or off, and the notices that let members withhold details."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 

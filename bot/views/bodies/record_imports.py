@@ -3,8 +3,6 @@
 Slack and the command line show the same sentences.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The message that asks a committee's officers to check what a release before 0.8.0 could have got wrong."""
 
-from __future__ import annotations
-
 from datetime import date
 from typing import Any
 

@@ -3,8 +3,6 @@
 The answer to a request about a committee that is on hold names no committee and no business.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any

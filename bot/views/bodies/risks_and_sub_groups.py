@@ -1,7 +1,5 @@
 """Render the pages, forms and messages for risks, matters for attention and sub-groups."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from bot.services.bodies.risks import MattersBrief

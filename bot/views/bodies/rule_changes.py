@@ -1,7 +1,5 @@
 """The page "Your rules": its topics and questions, the form that changes a rule, and the committee's own clauses."""
 
-from __future__ import annotations
-
 import textwrap
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace

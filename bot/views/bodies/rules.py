@@ -1,7 +1,5 @@
 """Describe a committee's main rules in words, including each quorum and majority, from its terms."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace

@@ -3,8 +3,6 @@
 A long step is split into pages, each of which is saved in the draft.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date

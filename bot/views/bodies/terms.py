@@ -1,7 +1,5 @@
 """Show a committee's terms of reference and the guidance that they cite, with the form that enters guidance."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

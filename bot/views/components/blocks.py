@@ -1,7 +1,5 @@
 """Block Kit builders, which keep text within Slack's limits, and ways to shorten what Slack still rejects."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Quote clauses of the terms of reference, without repeats and with the committee's blanks filled in."""
 
-from __future__ import annotations
-
 import re
 
 from bot.rules.facts.findings import Outcome

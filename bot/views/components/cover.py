@@ -1,7 +1,5 @@
 """Deputies and proxies for a meeting or period: what they cover, and the buttons that end or cast them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
 

@@ -1,7 +1,5 @@
 """Show a document as Slack blocks, with the same text as its file, and the buttons that download it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from itertools import groupby, zip_longest

@@ -1,7 +1,5 @@
 """Fields that several forms share: people, times, proxy instructions, delegated authority and interests."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from dataclasses import replace

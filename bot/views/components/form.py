@@ -3,8 +3,6 @@
 A text field that is longer than Slack's 3,000 characters is a run of boxes.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence

@@ -1,7 +1,5 @@
 """The help for slash commands, and the handling of words that are typed after a command."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any

@@ -1,7 +1,5 @@
 """Short labels that several screens share: who may call a meeting, who gave a ruling, and imported records."""
 
-from __future__ import annotations
-
 from bot.rules.terms.parts import Terms
 from bot.services.briefs.meeting import MeetingBrief
 from bot.text import Words, body_words, holder_of, own

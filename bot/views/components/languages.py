@@ -1,7 +1,5 @@
 """The page for choosing a language, and the merging of two versions of a message for a bilingual channel."""
 
-from __future__ import annotations
-
 from bot.services.bodies.languages import LanguagesBrief
 from bot.text import BOTH, Words, own, tongues, width
 from bot.views.components.blocks import (

@@ -1,7 +1,5 @@
 """Parts that many messages share: stored data, the link to a card, and what is left of a repeated request."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from html import escape

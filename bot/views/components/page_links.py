@@ -1,7 +1,5 @@
 """The addresses of a member's web pages, for emails and for the pages themselves. None of them holds a secret."""
 
-from __future__ import annotations
-
 from ipaddress import ip_address
 from urllib.parse import urlsplit
 

@@ -1,7 +1,5 @@
 """Simple modals and messages that say one thing, such as a receipt, a refusal, an error or "not found"."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 

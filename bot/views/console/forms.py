@@ -1,7 +1,5 @@
 """The forms that open on top of "Run meeting", and the messages that send someone back to it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from itertools import takewhile
 from typing import Any

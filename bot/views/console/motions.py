@@ -1,7 +1,5 @@
 """The steps of "Run meeting" that take a motion from discussion to its result."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 

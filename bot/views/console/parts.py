@@ -1,7 +1,5 @@
 """The types and blocks that the steps of "Run meeting" share, and where one reader is in the meeting."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum

@@ -3,8 +3,6 @@
 It is also rendered again during a vote, when its reader has done nothing and may be typing.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import Any

@@ -1,7 +1,5 @@
 """The steps of "Run meeting" that involve no motion, and what the Chair must know before an item is discussed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 

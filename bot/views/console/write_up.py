@@ -1,7 +1,5 @@
 """The agenda on which a write-up opens, with a row for each item, and the form that closes it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date

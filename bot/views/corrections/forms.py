@@ -1,7 +1,5 @@
 """Render the form for each kind of correction. One that starts by asking whom or what it is about then fills in."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """The messages about corrections: the request to confirm, its answer, and news of a changed record or result."""
 
-from __future__ import annotations
-
 from bot.services.briefs.decision import DecisionBrief
 from bot.services.briefs.meeting import MeetingBrief
 from bot.text import Words, own_lines

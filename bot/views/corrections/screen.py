@@ -1,7 +1,5 @@
 """The "Correct minutes" screen, and the form in which a meeting settles a doubt about the last one's record."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.rules.parsing.text import repeats_title

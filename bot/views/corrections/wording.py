@@ -1,7 +1,5 @@
 """Describe corrections, their effects and members' objections in sentences."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from datetime import datetime
 from itertools import chain

@@ -1,7 +1,5 @@
 """The buttons on messages about a decision."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from bot.rules.conduct.actors import can_deputies_vote

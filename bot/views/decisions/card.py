@@ -3,8 +3,6 @@
 The card is the same for everyone, and shows no vote before the rules allow it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from bot.rules.decision.quorum_questions import find_votes_needed

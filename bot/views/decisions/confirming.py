@@ -1,7 +1,5 @@
 """The requests to confirm a result that someone else recorded, or a rule that Quorate can't check."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """The consensus stage before a vote, and the statements that members make apart from their votes."""
 
-from __future__ import annotations
-
 from bot.rules.facts.findings import Finding, Result
 from bot.rules.facts.record import Channel
 from bot.rules.schema.basics import Actor

@@ -1,7 +1,5 @@
 """Describe and ask about a decision's funding: its budget, the remaining balance and project details."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace

@@ -3,8 +3,6 @@
 Only the register gives the details of an interest.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 A finding has only seats, and a deputy may have acted in one, so its people are looked up.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import groupby

@@ -1,7 +1,5 @@
 """The decision log, newest first, with its search fields and paging."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from dataclasses import replace

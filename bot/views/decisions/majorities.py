@@ -3,8 +3,6 @@
 No reason is given for a number unless one share accounts for it.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from fractions import Fraction
 from math import ceil, floor

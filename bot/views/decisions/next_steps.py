@@ -1,7 +1,5 @@
 """What happens after a vote closes: whether anyone can act on the result, and who has to do what."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 

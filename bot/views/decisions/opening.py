@@ -3,8 +3,6 @@
 The form shows what the rules make of each choice as it is made.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta

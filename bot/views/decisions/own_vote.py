@@ -1,7 +1,5 @@
 """The reader's own position on a decision: how they voted, and what they can still do."""
 
-from __future__ import annotations
-
 from bot.rules.conduct.actors import find_casting_only
 from bot.services.briefs.decision import DecisionBrief
 from bot.services.briefs.readers import DeputyVote, ReaderBrief

@@ -1,7 +1,5 @@
 """A vote's result message, and the reasons and votes behind it for screens, documents and the terminal."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Ask whether a proposal continues, replaces or rescinds an earlier decision, and show the answer."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import date, datetime
 from typing import Any

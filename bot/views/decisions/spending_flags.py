@@ -3,8 +3,6 @@
 Such a claim moves the decision to a financial class, so that class's rules apply.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any

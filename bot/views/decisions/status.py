@@ -3,8 +3,6 @@
 Every screen, message and paper starts from the same headline.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime

@@ -4,8 +4,6 @@ Stored findings never change, so the wording also covers old decisions. The sent
 never give anyone's choice, or what an interest is.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 

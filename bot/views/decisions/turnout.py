@@ -1,7 +1,5 @@
 """Describe who is asked to vote, who has voted, and what an open vote still needs."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 
 from bot.rules.conduct.actors import can_deputies_vote

@@ -1,7 +1,5 @@
 """Sentences that messages about a decision share: its name, type, deadline, proposal and people."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime

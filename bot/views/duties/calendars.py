@@ -3,8 +3,6 @@
 The feed's bytes change only when its entries do.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta

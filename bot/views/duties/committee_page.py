@@ -1,7 +1,5 @@
 """The list of a person's committees, and each committee's own page with its coming year."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from bot.services.duties.committee_page import BusinessDue, CommitteePage, MeetingAhead

@@ -1,7 +1,5 @@
 """The morning's digest of tasks, and an officer's list for the week."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import UTC, date, datetime, time, timedelta

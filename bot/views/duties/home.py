@@ -1,7 +1,5 @@
 """The Home tab, with the reader's tasks, votes, meetings and committees, and its Admin and Settings pages."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from bot.services.briefs.decision import DecisionBrief

@@ -1,7 +1,5 @@
 """The full list of tasks, the page for one task, the "Mark as done" form, and reminders about a task."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime

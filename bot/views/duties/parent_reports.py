@@ -1,7 +1,5 @@
 """Reports to the parent committee: the form, the message to its secretary, and the outcome."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from bot.services.duties.parent_reports import SendingBrief, WentUp

@@ -1,7 +1,5 @@
 """The words, row and buttons for a task, which Home, digests and the full list share."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 from zoneinfo import ZoneInfo

@@ -1,7 +1,5 @@
 """The circulated agenda, how far it has got, and the requests to agree it or a late item."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from bot.rules.parsing.text import PAPERS_LIMIT

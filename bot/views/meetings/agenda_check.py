@@ -1,7 +1,5 @@
 """The check of a pasted agenda. It goes above the form's own fields, so what was pasted is kept and can be changed."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Iterable, Mapping

@@ -1,7 +1,5 @@
 """The forms that edit an agenda, and the field in which one is pasted."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """The messages that follow apologies: to the member, about their deputy, and to officers about the quorum."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from bot.rules.conduct.actors import asks_for_authority

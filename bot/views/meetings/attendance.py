@@ -1,7 +1,5 @@
 """The forms that record attendance, deputies and who is in the chair, and the handover message."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from bot.rules.conduct.meetings import may_take_chair

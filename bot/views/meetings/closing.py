@@ -1,7 +1,5 @@
 """The form that closes a meeting: its times, its unfinished items, the next agenda and the financial log."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Confidential agenda items: redact them from notifications, and render the form that marks them."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.services.agenda.confidentiality import Kept

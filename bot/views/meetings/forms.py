@@ -1,7 +1,5 @@
 """The forms that suggest dates, call or cancel a meeting, add or defer an item and put a motion."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 

@@ -1,7 +1,5 @@
 """Render the form for inviting a guest to a meeting or item, and the messages that the guest receives."""
 
-from __future__ import annotations
-
 from bot.rules.parsing.text import PAPERS_LIMIT
 from bot.services.briefs.items import ItemBrief
 from bot.services.briefs.meeting import MeetingBrief

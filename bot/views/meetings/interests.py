@@ -1,7 +1,5 @@
 """Ask members for their interests in a meeting's items, ask for a ruling on each, and give the ruling."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import datetime
 

@@ -3,8 +3,6 @@
 Agendas, minutes and logs all name a meeting's answer on ratification from here.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from zoneinfo import ZoneInfo
 

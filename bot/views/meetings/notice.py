@@ -1,7 +1,5 @@
 """A meeting's notice and live panel, consent to short notice, and the layout that all its messages share."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from bot.rules.parsing.text import PLACE_LIMIT

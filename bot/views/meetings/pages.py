@@ -1,7 +1,5 @@
 """The Agenda page with its buttons and menus, the list of meetings, and a meeting that is not in progress."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from bot.services.agenda.automatic_items import is_typed_minutes

@@ -1,7 +1,5 @@
 """A meeting's Papers page, and the forms and messages that add, send and erase its papers."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Proxy votes on a meeting's agenda items: the fields that ask for them, the officer's form and the receipt."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 

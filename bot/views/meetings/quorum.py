@@ -1,7 +1,5 @@
 """Describe who is at a meeting, whether it is quorate, and which partners no one there can commit."""
 
-from __future__ import annotations
-
 from typing import cast
 
 from bot.rules.decision.quorum import Quorum

@@ -1,7 +1,5 @@
 """The reminder on the working day before a meeting: when and where it is, and what is on its agenda."""
 
-from __future__ import annotations
-
 from bot.rules.decision.quorum import Quorum
 from bot.services.briefs.meeting import MeetingBrief
 from bot.text import Words, own

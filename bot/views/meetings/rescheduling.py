@@ -1,7 +1,5 @@
 """The form that changes a meeting's date or venue, and the messages about moving or cancelling it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from zoneinfo import ZoneInfo
 

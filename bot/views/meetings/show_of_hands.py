@@ -1,7 +1,5 @@
 """Render and read a show of hands, by name or as three numbers, and the questions if it settles nothing."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any

@@ -1,7 +1,5 @@
 """The rules in a committee's document that Quorate does not enforce, as shown to the Chair."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from bot.services.briefs.decision import DecisionBrief

@@ -1,7 +1,5 @@
 """The action log, the forms that change an action, and the tick boxes for matters arising."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date

@@ -1,7 +1,5 @@
 """The forms that edit the notes in minutes or answer a request for a correction, and the messages about them."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any

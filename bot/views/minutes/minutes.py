@@ -1,7 +1,5 @@
 """The Minutes page, and the messages, forms and emails that send, copy, approve and release minutes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Render the forms, buttons and message for a secretary's own file of minutes."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from bot.documents.writers.uploads import MAX_MEGABYTES

@@ -1,7 +1,5 @@
 """The messages about what was recorded at a meeting: receipts, the summary so far and the request to confirm it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import groupby

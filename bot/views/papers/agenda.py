@@ -1,7 +1,5 @@
 """Build a meeting's agenda and its pack, which adds each item in full and the enclosed documents."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace

@@ -3,8 +3,6 @@
 Exports and the original layout of the minutes use them. `docs/reference/files.md` lists the codes.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from enum import StrEnum
 

@@ -1,7 +1,5 @@
 """Build the notice of a decision: what was decided, how, under which clauses, and what it still needs."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.documents.model import Bullets, Heading, Paper, Para, Run, Table

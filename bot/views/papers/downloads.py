@@ -1,7 +1,5 @@
 """The list of documents that can be downloaded, the form that chooses one, and the text that goes with its file."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Callable, Collection, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Build a year's financial log as a workbook, with sheets for spending decisions, budgets and meetings."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from itertools import accumulate

@@ -1,7 +1,5 @@
 """The parts that documents share: text runs, title, status, footer, listed corrections and verification code."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import replace

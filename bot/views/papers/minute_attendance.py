@@ -1,7 +1,5 @@
 """The attendance lines at the head of minutes and of the note of decisions."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace

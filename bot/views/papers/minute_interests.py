@@ -1,7 +1,5 @@
 """Minute each declared interest: who declared it, its type and nature, and the ruling."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from itertools import dropwhile
 

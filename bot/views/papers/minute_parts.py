@@ -3,8 +3,6 @@
 Someone whose name the readers may not see is named by their role.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Minute what was decided under an agenda item: the RESOLVED, NOT CARRIED, NOTED and DEFERRED lines."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import replace

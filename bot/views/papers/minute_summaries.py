@@ -1,7 +1,5 @@
 """The summaries in the minutes: the results in short, the actions and the table of spending."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterable, Iterator
 from dataclasses import replace

@@ -3,8 +3,6 @@
 What awaits a second person is said once, under the status, and is never part of the stored text.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace

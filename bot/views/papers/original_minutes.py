@@ -1,7 +1,5 @@
 """The original layout of the minutes, kept for minutes that were approved in it. Do not change its output."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date, datetime

@@ -1,7 +1,5 @@
 """Build the report to the parent committee. Requests come first, and information follows."""
 
-from __future__ import annotations
-
 from bot.documents.model import Bullets, Heading, Paper, Para, Run, Table
 from bot.documents.model.paper import Part, Runs
 from bot.services.briefs.papers import HeldBrief, ReportBrief

@@ -1,7 +1,5 @@
 """Build the pages of the public site, for `quorate publish` and for the preview in Slack."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Build a body's registers as tables: decisions, ratifications, terms, interests, attendance and deputies."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from itertools import chain
 

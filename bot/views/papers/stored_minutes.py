@@ -4,8 +4,6 @@ Stored text is never rendered again: what has happened since is added beneath it
 are given an instance of `MinutesRenderer`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The titles, sheets and cells that workbooks share, and the template for importing earlier records."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime

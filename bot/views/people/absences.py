@@ -1,7 +1,5 @@
 """The "I'm away" and "Name your deputy" forms, an officer's forms for the same, and their confirmations."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import datetime
 

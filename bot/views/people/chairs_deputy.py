@@ -1,7 +1,5 @@
 """The form and messages with which the members name a deputy for an absent Chair."""
 
-from __future__ import annotations
-
 from bot.services.alternates.chairs_deputy import NAMED, OPEN, ProposingBrief
 from bot.text import Words, own
 from bot.views.components import form

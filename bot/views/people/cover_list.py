@@ -1,7 +1,5 @@
 """The list of a committee's deputies, with the reader's own arrangements."""
 
-from __future__ import annotations
-
 from bot.services.alternates.cover_list import ActingBrief, MandateLine, VoteCoverLine
 from bot.text import Words, body_words, own, person, strong, title_of
 from bot.views.components.blocks import (

@@ -1,7 +1,5 @@
 """The register of interests, the forms that declare, change or end an interest, and the yearly confirmation."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 

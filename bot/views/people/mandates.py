@@ -1,7 +1,5 @@
 """The private requests to be someone's deputy or proxy, and the messages and warnings that follow."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta

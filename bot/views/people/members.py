@@ -1,7 +1,5 @@
 """A committee's list of members and their attendance, and the forms that change a member, officer or contact."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date

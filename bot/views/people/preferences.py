@@ -1,7 +1,5 @@
 """The page for choosing how many notifications to get."""
 
-from __future__ import annotations
-
 from bot.text import Words, strong
 from bot.views.components.blocks import Block, button, section
 from bot.views.components.form import modal

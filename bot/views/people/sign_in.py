@@ -1,7 +1,5 @@
 """Pages, forms and messages about signed-in browsers, email addresses and moving to Slack."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """The messages that report what was recorded, decided or refused, and what the reader can do instead."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from datetime import datetime

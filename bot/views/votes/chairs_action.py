@@ -1,7 +1,5 @@
 """Announce a chair's action, and render the screens that check, correct or withdraw one."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from bot.services.briefs.decision import DecisionBrief

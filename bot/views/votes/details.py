@@ -1,7 +1,5 @@
 """The "Details" modal of an open vote, and the buttons and menus that a reader has for any decision."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from bot.rules.conduct.votes import discussion

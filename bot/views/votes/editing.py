@@ -1,7 +1,5 @@
 """The "Edit proposal" form and its messages, and the presets that reopen or correct an earlier decision."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import datetime
 from zoneinfo import ZoneInfo

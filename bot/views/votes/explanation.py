@@ -3,8 +3,6 @@
 While the vote is open, the same button opens its details instead.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
 from math import ceil

@@ -1,7 +1,5 @@
 """The short forms around a vote: concerns, positions, spending, recorded votes, declining and withdrawing."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Tell a member what someone else recorded of their vote or attendance, and render their objection to it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from datetime import datetime
 

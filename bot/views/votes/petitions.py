@@ -1,7 +1,5 @@
 """The forms and messages for members' petitions, and for one person's request for a meeting."""
 
-from __future__ import annotations
-
 from datetime import date, datetime
 
 from bot.rules.parsing.text import PLACE_LIMIT

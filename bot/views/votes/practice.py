@@ -1,7 +1,5 @@
 """The card, receipts and result of a practice vote. Each starts by saying that it is practice."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import datetime
 from typing import Any

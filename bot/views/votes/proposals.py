@@ -1,7 +1,5 @@
 """A proposal's form and papers, the request to those who can start its vote, and their answer."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from typing import Any

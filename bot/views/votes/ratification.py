@@ -1,7 +1,5 @@
 """The messages about a ratification, and the "Record outcome" form for a meeting that was not run in Quorate."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 

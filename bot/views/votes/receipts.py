@@ -3,8 +3,6 @@
 No notification reveals the choice.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from bot.services.briefs.decision import DecisionBrief

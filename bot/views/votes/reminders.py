@@ -3,8 +3,6 @@
 A warning says who has taken part, and never how anyone voted.
 """
 
-from __future__ import annotations
-
 from bot.rules.decision.stages import is_consensus_first
 from bot.services.briefs.decision import DecisionBrief
 from bot.services.decisions.reminders import OPENED

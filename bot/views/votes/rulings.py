@@ -1,7 +1,5 @@
 """The forms and messages that record an interest in a vote, ask for a ruling, and announce or change it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime

@@ -1,7 +1,5 @@
 """The messages to those who sign or can veto a decision, and the question of how much was already committed."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Messages about the steps around a vote: consensus, statements, spending, casting votes and confirmation."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from bot.rules.decision.stages import is_consensus_first

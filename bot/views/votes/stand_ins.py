@@ -1,7 +1,5 @@
 """The request, form and notice for a member who stands in for the Chair on a vote between meetings."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from bot.rules.terms.parts import Terms

@@ -5,8 +5,6 @@ them again with nothing allowed to change, so the page is current and its reader
 vote's details or a meeting's papers also names that vote or meeting, so a bookmark outlasts the button.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import re

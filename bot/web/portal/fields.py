@@ -1,7 +1,5 @@
 """Reads a posted form into the values that Slack would send, and makes the checks that Slack would have made."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from datetime import date

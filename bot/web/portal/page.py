@@ -1,7 +1,5 @@
 """What one page shows and offers. It travels encrypted in a hidden field, so any process can answer a press."""
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 import json

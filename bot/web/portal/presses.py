@@ -1,7 +1,5 @@
 """Turn a press on the page into the request that Slack would send, and stand in for Slack while its handler runs."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import secrets

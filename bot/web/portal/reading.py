@@ -1,7 +1,5 @@
 """Loads Home, a decision, a meeting or a message as Block Kit, checking at each visit that the reader may see it."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Container, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Render Block Kit as an HTML page that needs no JavaScript, with its headers. htpy escapes what people wrote."""
 
-from __future__ import annotations
-
 import hashlib
 import re
 from base64 import b64encode

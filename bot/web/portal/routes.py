@@ -1,7 +1,5 @@
 """The routes under `/me/`. Every request passes the same checks here, and only a POST can change anything."""
 
-from __future__ import annotations
-
 import re
 import secrets
 from dataclasses import dataclass, replace

@@ -3,8 +3,6 @@
 No session library is used, because sessions are stored so that they can be ended.
 """
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 import re

@@ -4,8 +4,6 @@ A press is answered with a redirect, which makes Back and Reload safe. An answer
 stored in the inbox table for the redirect to fetch, encrypted with a key that comes from the browser's cookie.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections import defaultdict

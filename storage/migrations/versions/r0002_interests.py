@@ -1,7 +1,5 @@
 """Add standing interests, annual confirmations and interests declared on agenda items."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import sqlalchemy as sa

@@ -1,7 +1,5 @@
 """Add standing alternates, proxies for a meeting or a period, and the votes of free proxies."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

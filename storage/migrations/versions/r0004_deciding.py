@@ -1,7 +1,5 @@
 """Add positions, views, consensus statements, and votes recorded for other people."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

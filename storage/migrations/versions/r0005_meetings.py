@@ -1,7 +1,5 @@
 """Add meetings' agendas, attendance, minutes and actions."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Add draft bodies, versions of terms, appointments and external contacts."""
 
-from __future__ import annotations
-
 import secrets
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Add invitations to a single item of a meeting's agenda."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Record which duties have been marked as done."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Record when each body is next checked, and which reminders have been sent."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

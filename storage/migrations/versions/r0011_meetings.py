@@ -1,7 +1,5 @@
 """Add meetings' changes of date, guests' channel access, nil returns, shared views and copies of minutes."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

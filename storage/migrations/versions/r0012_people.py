@@ -1,7 +1,5 @@
 """Add start dates and a channel language to drafts, and index the messages that ask for a response."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

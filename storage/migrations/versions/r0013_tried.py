@@ -1,7 +1,5 @@
 """Record when a pending message may first have been delivered, which limits the search for it before a retry."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Store digest lines for re-rendering, the date on which an interest changed, and the length of a meeting."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

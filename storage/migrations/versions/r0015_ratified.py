@@ -1,7 +1,5 @@
 """Record who was present at a ratification and how the meeting voted. Existing rows have NULL."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Allow one vote per person, make rulings bar the person as well as the seat, and add `send-alternate`."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Store the class that applies to a decision after a member says that it commits money. It can be set once."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Let the result of a ratification wait for a ruling on a declared interest."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

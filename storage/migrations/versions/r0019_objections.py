@@ -1,7 +1,5 @@
 """Let an objection to a recorded vote be withdrawn, and link a decision to the ended decision that it reopens."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

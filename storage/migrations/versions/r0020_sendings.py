@@ -1,7 +1,5 @@
 """Record whether a member sent a deputy whom they had not nominated, and who chaired a meeting when."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

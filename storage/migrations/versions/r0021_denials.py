@@ -1,7 +1,5 @@
 """Let a member whom someone else counted at a meeting say that they were absent or did not agree."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

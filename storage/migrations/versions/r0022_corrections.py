@@ -1,7 +1,5 @@
 """Record the reply to a correction of draft minutes, and whether the correction was accepted."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Store each statement about whether a decision commits money, including its maximum amount and withdrawals."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

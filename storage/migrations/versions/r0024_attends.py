@@ -1,7 +1,5 @@
 """Let a member say that their deputy was sent only to attend, and not to vote."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

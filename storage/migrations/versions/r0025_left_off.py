@@ -1,7 +1,5 @@
 """Record who left an item off an agenda. For existing items, only the audit log has this."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

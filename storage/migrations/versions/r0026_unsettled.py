@@ -1,7 +1,5 @@
 """Index unsettled decisions and each person's votes, so that finding them does not scan every decision."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Any

@@ -1,7 +1,5 @@
 """Let a body name its parent, and send reports, plans and minutes to it."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Let an action record an absent partner's commitment, based on the position that it wrote beforehand."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

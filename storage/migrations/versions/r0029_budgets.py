@@ -1,7 +1,5 @@
 """Add budgets and the funding of decisions. Existing decisions name no budget."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Let an agenda item or a decision be confidential to the members, with a reason."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Let the chair ask a member who declared no interest to abstain."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

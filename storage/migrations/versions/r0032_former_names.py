@@ -1,7 +1,5 @@
 """Store people's former names, so that past announcements keep the name that was used at the time."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Add handovers of privileged positions, which need a second person's agreement."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

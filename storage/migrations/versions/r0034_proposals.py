@@ -1,7 +1,5 @@
 """Add members' proposals for votes between meetings."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

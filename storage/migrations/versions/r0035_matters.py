@@ -1,7 +1,5 @@
 """Add risks, matters for attention and sub-groups."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import sqlalchemy as sa

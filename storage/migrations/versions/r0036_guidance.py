@@ -1,7 +1,5 @@
 """Add a body's guidance, and record who was consulted on a decision."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

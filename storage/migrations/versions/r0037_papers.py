@@ -1,7 +1,5 @@
 """Record when a meeting's agenda and papers were sent."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Record the information that a meeting considered before a decision."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

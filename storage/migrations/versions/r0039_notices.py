@@ -1,7 +1,5 @@
 """Add each person's notification preference, which defaults to all notifications."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

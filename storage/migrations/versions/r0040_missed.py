@@ -1,7 +1,5 @@
 """Keep a missed duty outstanding until someone resolves it, and record whether a reminder shows it as overdue."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 import sqlalchemy as sa

@@ -1,7 +1,5 @@
 """Record when a decision's organiser reminded non-voters, or replaced it with a corrected decision."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Add practice votes and translations of proposals."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

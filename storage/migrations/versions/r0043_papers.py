@@ -1,7 +1,5 @@
 """Add a decision's papers, which members can read before they vote."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

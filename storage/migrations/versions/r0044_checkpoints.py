@@ -1,7 +1,5 @@
 """Add audit log checkpoints with verification codes, and allow free text to be erased from any table."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Record every file that is issued."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

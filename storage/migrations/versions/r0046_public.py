@@ -1,7 +1,5 @@
 """Record whether a body's decisions and approved minutes may be published."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Store the sender's own text in a report to the parent body separately, so that it can prefill the next report."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

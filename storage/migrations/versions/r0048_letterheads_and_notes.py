@@ -1,7 +1,5 @@
 """Add Word letterheads for a body's papers, and translations of notes for the minutes."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Store a pasted list of people in a draft until the user confirms how it was parsed."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

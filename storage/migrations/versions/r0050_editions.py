@@ -1,7 +1,5 @@
 """Record the edition of the counting rules under which each decision opened. Existing decisions get edition 1."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Add OAuth installations for multiple workspaces, with encrypted tokens."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

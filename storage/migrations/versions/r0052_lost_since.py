@@ -1,7 +1,5 @@
 """Let an audit log be frozen until someone accepts that its latest entries are lost."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

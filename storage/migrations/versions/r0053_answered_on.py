@@ -1,7 +1,5 @@
 """Record the day of each stored response in the inbox, so that old responses can be deleted."""
 
-from __future__ import annotations
-
 import time
 
 import sqlalchemy as sa

@@ -1,7 +1,5 @@
 """Allow imports of the decisions, meetings, actions, interests and budgets from before a body used Quorate."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Record when a vote was extended for lack of a quorum, and a voter's reason for voting against."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

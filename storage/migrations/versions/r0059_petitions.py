@@ -1,7 +1,5 @@
 """Add members' joint requests (petitions) and their backers."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

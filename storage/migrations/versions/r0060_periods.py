@@ -1,7 +1,5 @@
 """Add the discussion period before a vote and the veto period after it."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Add an index for finding the newest decisions of many bodies without reading older decisions."""
 
-from __future__ import annotations
-
 from alembic import op
 
 revision = "0061"

@@ -1,7 +1,5 @@
 """Record a motion's proposer and seconder, and when members were given notice of an agenda item."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Give every decision and agenda item a matter, and keep the rulings that are given on a matter's interests."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from itertools import pairwise
 from typing import TYPE_CHECKING

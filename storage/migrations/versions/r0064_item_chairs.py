@@ -1,7 +1,5 @@
 """Record the agenda item for which the chair of a meeting is handed over."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Keep how much was committed before a ratification was refused, and the budget that a member names."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Keep the questions about whether a new proposal or agenda item is the same business as an earlier one."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Let a casting vote be declined or lapse. A tie that is already waiting gets no deadline, so it keeps waiting."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Index the requests whose first sending starts a deadline."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -4,8 +4,6 @@ The table starts empty, so no interest that was declared earlier is published un
 index on proposals finds the member who proposed a vote, for its card.
 """
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Record an agenda item's presenter, time and renaming, which items are standing items, and unsent changes."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Let a recorded vote come from a show of hands, which includes the recorder's own vote and votes by proxy."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Index the events that list the hashes of stored minutes, so that reading minutes does not scan the audit log."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Store the salts of row fingerprints, and mark the workspaces whose existing rows need their first ones."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Record how far a meeting has got with an item, and a motion that has been put but not yet decided on."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Let a row of budgets correct an imported budget, because the table is only ever added to."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Add the tables for people who take part by email and a web page."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import sqlalchemy as sa

@@ -1,7 +1,5 @@
 """Add papers that are uploaded for agenda items."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Record whether a ballot was cast on the web page."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

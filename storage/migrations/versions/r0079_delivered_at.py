@@ -1,7 +1,5 @@
 """Record when a notice was delivered, so that the period it gives can start then."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 import sqlalchemy as sa

@@ -1,7 +1,5 @@
 """Add requests to change an email address, and links from a Slack account to an existing person."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Record on whose word alone an email address was entered."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Keep an interview in progress with its draft."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

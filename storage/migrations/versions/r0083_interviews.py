@@ -1,7 +1,5 @@
 """Keep the interview and the cases that a version of a body's terms came from."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

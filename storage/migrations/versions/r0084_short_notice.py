@@ -1,7 +1,5 @@
 """Record who consents to a meeting at short notice."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

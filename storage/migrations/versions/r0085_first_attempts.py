@@ -1,7 +1,5 @@
 """Keep each approver's first attempt at a draft's worked examples."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Record that a motion which was put to a show of hands was agreed by consensus instead."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Record whether a member's proposal asks for an urgent vote or a meeting."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Record downtime during votes, and index the messages that show a decision's status."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

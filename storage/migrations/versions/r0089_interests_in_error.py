@@ -1,7 +1,5 @@
 """Record that an interest was declared in error, and index the requests for rulings."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

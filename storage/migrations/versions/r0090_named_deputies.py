@@ -1,7 +1,5 @@
 """Tell a named deputy from cover for an absence. Existing standing deputies keep their meaning."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

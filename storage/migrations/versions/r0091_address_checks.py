@@ -1,7 +1,5 @@
 """Record the check of a deputy's email address."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Record that a deputy had voted when their cover ended. Earlier rows have no value, so closed results stand."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Record that a motion did not count an unconfirmed deputy. Earlier rows have no value, so closed results stand."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

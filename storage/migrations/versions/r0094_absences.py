@@ -1,7 +1,5 @@
 """Store a member's absence for a period. Earlier cover has no such row, and still shows that its member is away."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

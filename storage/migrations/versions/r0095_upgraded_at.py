@@ -1,7 +1,5 @@
 """Record when each existing committee was last seen by a release that dated business by its time of entry."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

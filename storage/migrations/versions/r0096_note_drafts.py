@@ -1,7 +1,5 @@
 """Keep the notes that someone is typing in "Run meeting", until they are saved."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

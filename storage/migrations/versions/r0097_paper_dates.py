@@ -1,7 +1,5 @@
 """Record when an item's links were added and its papers withdrawn. Earlier links stay undated."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

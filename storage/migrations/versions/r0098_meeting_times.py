@@ -1,7 +1,5 @@
 """Record when a meeting started and ended, and when an item that it went back to was first finished."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

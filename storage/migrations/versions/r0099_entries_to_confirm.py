@@ -1,7 +1,5 @@
 """Record that a result or a casting vote was entered by one person, and what a second person answered."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

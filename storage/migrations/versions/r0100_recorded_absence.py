@@ -1,7 +1,5 @@
 """Record which officer said that a member was never at a meeting, after a decision had counted them."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Store votes at meetings that were recorded as three numbers, without names."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

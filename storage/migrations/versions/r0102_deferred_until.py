@@ -1,7 +1,5 @@
 """Record the day until which an agenda item is deferred, and whether a motion's hands were counted."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Store notice and minutes that were kept outside Quorate, and a write-up's other entries that need confirming."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

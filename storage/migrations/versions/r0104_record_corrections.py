@@ -1,7 +1,5 @@
 """Let a meeting's record be corrected until its minutes are approved."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

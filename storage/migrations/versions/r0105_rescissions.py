@@ -1,7 +1,5 @@
 """Record that a decision rescinds the earlier one that it names, instead of replacing it."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Let a chair's action be withdrawn, once, without changing its stored state or outcome."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Record the amounts that choose a decision's rule, and who confirmed a cost that differs from its text."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Let a decision's title be corrected. The title that was frozen when it opened stays as it is."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Store moves of spending between budgets, and the budget that a member proposes."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

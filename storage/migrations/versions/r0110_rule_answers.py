@@ -1,7 +1,5 @@
 """Store people's answers on rules that Quorate can't check."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Let messages follow their subject: store each one's meeting and the hash of what was sent, and index the subjects."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

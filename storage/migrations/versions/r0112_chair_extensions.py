@@ -1,7 +1,5 @@
 """Let the Chair extend a vote: store who did, and when."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

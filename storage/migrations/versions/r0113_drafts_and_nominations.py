@@ -1,7 +1,5 @@
 """Store the rest of a drafted vote or meeting, and a Chair's nomination that someone else recorded."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Store proxy votes on a meeting's agenda items, and what the member must confirm or can object to."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

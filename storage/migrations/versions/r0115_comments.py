@@ -1,7 +1,5 @@
 """Store members' comments on a vote."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Let a vote, and a proposal for one, have uploaded papers."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

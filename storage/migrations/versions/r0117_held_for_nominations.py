@@ -1,7 +1,5 @@
 """Store which outcomes wait for the Chair to confirm a nomination, and which nominations were withdrawn."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Let a draft of notes hold a motion, and be saved by someone else while its author is still typing."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Tell those who chose to get every notification from those who never chose. Only the audit log knew."""
 
-from __future__ import annotations
-
 import json
 
 import sqlalchemy as sa

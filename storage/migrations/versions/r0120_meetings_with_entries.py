@@ -1,7 +1,5 @@
 """Mark every meeting that has entries to confirm, so that finding them no longer depends on when they were made."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Store what a member says was true when they object to how a meeting counted them."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Let a member object again to a recorded vote after withdrawing an objection."""
 
-from __future__ import annotations
-
 from alembic import op
 
 revision = "0122"

@@ -1,7 +1,5 @@
 """Let a draft hold a show of hands that has been entered and not yet recorded."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Keep the number that was typed for an agenda item, and a meeting's name and opening words."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Let an action be changed, removed, or closed at a meeting."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

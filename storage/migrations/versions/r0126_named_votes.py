@@ -1,7 +1,5 @@
 """Let a meeting list its recorded votes, whose names are shown to everyone who may read them."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

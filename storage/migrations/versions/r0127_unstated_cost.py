@@ -1,7 +1,5 @@
 """Let a motion be recorded as spending whose cost was not stated."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Keep the terms that a draft started from, and the answers that have changed them."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Keep the clerk's answer on whether an agenda item was on the summons."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Let a member take or give up an office, and keep their membership and cover."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Store each sub-item's heading, and the parts that a motion under a heading covers."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

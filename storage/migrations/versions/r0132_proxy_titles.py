@@ -1,7 +1,5 @@
 """Keep the titles on which a proxy vote was given."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

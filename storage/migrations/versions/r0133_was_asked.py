@@ -1,7 +1,5 @@
 """Mark the decisions that continue only the referral which was chosen for them."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Mark the motions whose recorder chose the parts that they cover."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Mark the corrections that put a recorder's own slip right, and the motions that they changed or removed."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

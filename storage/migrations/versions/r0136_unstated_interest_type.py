@@ -1,7 +1,5 @@
 """Let an interest that was declared aloud have no type."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Mark the votes whose papers changed after someone had voted."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

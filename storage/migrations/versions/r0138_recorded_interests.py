@@ -1,7 +1,5 @@
 """Record who entered an interest for a member in a vote between meetings."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

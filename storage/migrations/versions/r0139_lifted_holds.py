@@ -1,7 +1,5 @@
 """Let a slip remove the need for a second person that it created. Every other step is still permanent."""
 
-from __future__ import annotations
-
 from alembic import op
 
 revision = "0139"

@@ -1,7 +1,5 @@
 """Store the member who stands in for the Chair on a vote between meetings."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Keep who entered a ruling that was not given in Quorate, and what that entry did."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Tell new agenda items from those that keep the numbers and headings that an earlier release gave them."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

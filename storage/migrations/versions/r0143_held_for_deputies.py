@@ -1,7 +1,5 @@
 """Store which ratifications and approvals of minutes wait for members to confirm their deputies."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

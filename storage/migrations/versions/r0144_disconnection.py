@@ -1,7 +1,5 @@
 """Store since when no server has been able to hear Slack."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

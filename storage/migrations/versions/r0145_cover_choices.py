@@ -1,7 +1,5 @@
 """Store what was entered about each absence's cover. An earlier absence has no such row, so it calls no deputy."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Let a new agenda item have no number, and give a confidential one a letter instead."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Record whose lack of authority deferred an item that had no vote, and who entered that."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

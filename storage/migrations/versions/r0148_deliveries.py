@@ -1,7 +1,5 @@
 """Record when a request was delivered and the downtime since, also for those that a running period depends on."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 import sqlalchemy as sa

@@ -1,7 +1,5 @@
 """Let a vote that was only set aside count again. One that was replaced or disowned still stays ended."""
 
-from __future__ import annotations
-
 from alembic import op
 
 revision = "0149"

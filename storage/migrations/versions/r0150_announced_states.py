@@ -1,7 +1,5 @@
 """Remember what people were last told about each closed decision, so that a change gets a new message."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

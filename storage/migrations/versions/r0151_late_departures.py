@@ -1,7 +1,5 @@
 """Record the late departures that affect a decision, and the seat in which a new officer took part in it."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

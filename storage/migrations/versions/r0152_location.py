@@ -1,7 +1,5 @@
 """Store where a PostgreSQL database was last in use, so that a backup of it can be recognised."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Mark the instructed votes that outlast their proxy and outrank a deputy. Earlier rows keep their meaning."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -4,8 +4,6 @@ It never became an item, and was left out by its wording whenever the notice was
 because it is a confidential item's.
 """
 
-from __future__ import annotations
-
 import re
 
 import sqlalchemy as sa

@@ -1,7 +1,5 @@
 """Redraw the direct messages that may hold confidential words, which now open in a window."""
 
-from __future__ import annotations
-
 from alembic import op
 
 revision = "0155"

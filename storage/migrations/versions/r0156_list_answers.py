@@ -1,7 +1,5 @@
 """Keep the answers about who has a vote in a draft's list of members."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """List the steps in `bot/upgrades/` that the data from an earlier release still needs."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Store when the database was last backed up."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Count the use of Slack's rate limits in the database, so that all processes share them."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

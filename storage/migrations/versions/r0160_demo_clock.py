@@ -1,7 +1,5 @@
 """Store how far the demo's clock has been moved, so that it outlasts a restart."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

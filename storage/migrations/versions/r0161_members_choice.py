@@ -1,7 +1,5 @@
 """Mark the cover for which the members named the Chair's deputy."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Link an agenda item to the task that it is for, and mark the terms whose reminders are sent on their own days."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Mark an interest that a restore put back after the last vote on its matter had closed."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

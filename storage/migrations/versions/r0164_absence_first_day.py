@@ -1,7 +1,5 @@
 """Keep the first day that was entered for an absence, which can be earlier than its start."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Mark a decision that was reported as spending, and did not meet the conditions for starting as such."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

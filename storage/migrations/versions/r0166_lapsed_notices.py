@@ -1,7 +1,5 @@
 """Let the notice that an interest will be published lapse, so that it is sent again after a restore."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Keep which meetings' approvals of minutes proved to lack a quorum, and which then approved them validly."""
 
-from __future__ import annotations
-
 import sqlalchemy as sa
 from alembic import op
 

@@ -1,7 +1,5 @@
 """Decisions between meetings, and how the next meeting ratifies or notes them."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from tests.clauses.cluster.held import NINE, SIX, seats, there

@@ -1,7 +1,5 @@
 """Calling and preparing a meeting."""
 
-from __future__ import annotations
-
 from tests.clauses.rows import clause
 
 

@@ -1,7 +1,5 @@
 """Holding a meeting: quorum, majorities, interests and minutes."""
 
-from __future__ import annotations
-
 from tests.clauses.rows import clause
 
 SIX = ("LEAD", "GP", "PHARMACY", "DENTAL", "OPTOMETRY", "AHP")

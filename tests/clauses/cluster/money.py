@@ -1,7 +1,5 @@
 """Budgets and spending decisions."""
 
-from __future__ import annotations
-
 from tests.clauses.cluster.held import NINE
 from tests.clauses.rows import clause
 

@@ -1,7 +1,5 @@
 """Vacancies, repeated absence, registers and reports to the planning group."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from tests.clauses.rows import clause

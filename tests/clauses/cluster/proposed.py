@@ -1,7 +1,5 @@
 """A member proposes a vote between meetings."""
 
-from __future__ import annotations
-
 from tests.clauses.rows import clause
 
 

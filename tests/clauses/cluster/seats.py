@@ -1,7 +1,5 @@
 """A substitute chair, guests, extra members and the choice of majority."""
 
-from __future__ import annotations
-
 from tests.clauses.rows import clause
 
 

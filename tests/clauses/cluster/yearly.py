@@ -1,7 +1,5 @@
 """Recurring tasks, counted from the date the terms were agreed (14 April), and a change of Lead."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from tests.clauses.rows import clause

@@ -1,7 +1,5 @@
 """The second meeting: approving minutes and ruling on an interest."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from tests.clauses.pcpg.called import CHAIR

@@ -1,7 +1,5 @@
 """Appointing alternates and attendees, and preparing a meeting."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from tests.clauses.rows import clause

@@ -1,7 +1,5 @@
 """Holding a meeting: quorum, consensus and voting by organisation."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from tests.clauses.pcpg.called import CHAIR, VICE

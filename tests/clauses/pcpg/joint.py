@@ -1,7 +1,5 @@
 """Organisations' approval, confidential items, budgets and commissioning."""
 
-from __future__ import annotations
-
 from tests.clauses.pcpg.called import CHAIR, VICE
 from tests.clauses.pcpg.held import puts, vote
 from tests.clauses.rows import clause

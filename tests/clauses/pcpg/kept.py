@@ -1,7 +1,5 @@
 """Risks, sub-groups and reports to the parent committee."""
 
-from __future__ import annotations
-
 from tests.clauses.pcpg.called import CHAIR
 from tests.clauses.rows import clause
 

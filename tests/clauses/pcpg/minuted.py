@@ -1,7 +1,5 @@
 """After a meeting: minutes, the report and further meetings."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from tests.clauses.pcpg.called import CHAIR, VICE

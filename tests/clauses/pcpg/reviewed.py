@@ -1,7 +1,5 @@
 """Annual reviews of the membership, plans and terms of reference."""
 
-from __future__ import annotations
-
 import asyncio
 from datetime import date
 

@@ -1,7 +1,5 @@
 """Several Cluster Leads who share one vote."""
 
-from __future__ import annotations
-
 from tests.clauses.rows import clause
 
 

@@ -1,7 +1,5 @@
 """Actions for an absent partner."""
 
-from __future__ import annotations
-
 from tests.clauses.pmg.not_agreed import CCG, CHAIR, COUNCIL, called, closed
 from tests.clauses.rows import clause
 

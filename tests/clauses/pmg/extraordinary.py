@@ -1,7 +1,5 @@
 """An extraordinary meeting: notice, quorum and decisions."""
 
-from __future__ import annotations
-
 from tests.clauses.pmg.members import DEPUTY
 from tests.clauses.pmg.not_agreed import CCG, CHAIR, COUNCIL, closed
 from tests.clauses.rows import clause

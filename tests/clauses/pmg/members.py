@@ -1,7 +1,5 @@
 """Deputies and pooled fund reports."""
 
-from __future__ import annotations
-
 from tests.clauses.pmg.not_agreed import CCG, CHAIR
 from tests.clauses.rows import clause
 

@@ -1,7 +1,5 @@
 """Disagreement between the partners, and the dispute procedure."""
 
-from __future__ import annotations
-
 from tests.clauses.rows import clause
 from tests.support.stories.deciding.same_matter import answer
 

@@ -1,7 +1,5 @@
 """Recurring tasks, meeting dates and records of earlier decisions."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from tests.clauses.pmg.not_agreed import CCG, CHAIR, COUNCIL

@@ -1,7 +1,5 @@
 """Awkward words come out legible, and no other word is changed."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.documents.model.paper import legible, spelt

@@ -1,7 +1,5 @@
 """Erased words leave a paper however its layout has split, spaced or shortened them."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 import pytest

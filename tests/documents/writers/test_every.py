@@ -1,7 +1,5 @@
 """Whatever people type, each kind of file comes out whole, and twice the same."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 

@@ -1,7 +1,5 @@
 """An e-mail says the same in plain text and in HTML, and nobody can smuggle a line into its head."""
 
-from __future__ import annotations
-
 from email import message_from_bytes
 from email.policy import default
 

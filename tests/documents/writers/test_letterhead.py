@@ -1,7 +1,5 @@
 """A body's own Word file: its places are filled, its look stays, and what cannot work is refused with a reason."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 

@@ -1,7 +1,5 @@
 """A letterhead gives PDFs and the site their logo, and nothing from its editing goes out with it."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 

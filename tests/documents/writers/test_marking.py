@@ -1,7 +1,5 @@
 """A marking is at the top of every page that it applies to, and a marked heading starts a new page."""
 
-from __future__ import annotations
-
 import io
 import re
 from datetime import UTC, datetime

@@ -1,7 +1,5 @@
 """A paper's pages look the same in the pack as on their own, dot for dot, or the paper is not joined."""
 
-from __future__ import annotations
-
 import io
 import re
 from datetime import UTC, datetime

@@ -1,7 +1,5 @@
 """A web page has no script and nothing from elsewhere, and says its language, title and headings."""
 
-from __future__ import annotations
-
 import re
 from html.parser import HTMLParser
 

@@ -1,7 +1,5 @@
 """A PDF is tagged for screen readers, and has the same look on each machine."""
 
-from __future__ import annotations
-
 import io
 import re
 

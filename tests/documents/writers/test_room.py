@@ -1,7 +1,5 @@
 """Dates stay whole, and a word that is too long goes on in the next line."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.documents.model import Table

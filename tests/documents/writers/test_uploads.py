@@ -1,7 +1,5 @@
 """An uploaded file is checked by its content, and only what a PDF draws goes into a pack."""
 
-from __future__ import annotations
-
 import io
 from zipfile import ZipFile
 

@@ -1,7 +1,5 @@
 """A Word file holds what a reader needs: headings, header rows, language, title; and nothing else."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 

@@ -1,7 +1,5 @@
 """A workbook holds typed values in one table a sheet; CSV and JSON say the same."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json

@@ -1,7 +1,5 @@
 """A PostgreSQL primary and its synchronous standby. A commit completes only when both have it."""
 
-from __future__ import annotations
-
 import shutil
 import tempfile
 import time

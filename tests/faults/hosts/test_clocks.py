@@ -1,7 +1,5 @@
 """I22: whatever the clocks of the hosts say, no message comes twice, and none comes late."""
 
-from __future__ import annotations
-
 import asyncio
 import sys
 import time

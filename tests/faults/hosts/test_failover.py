@@ -1,7 +1,5 @@
 """I1: votes go on while one PostgreSQL server dies and its synchronous standby takes over; none of them is lost."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 import time

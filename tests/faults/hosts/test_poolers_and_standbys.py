@@ -1,7 +1,5 @@
 """Quorate behind a real PgBouncer, and the doctor's view of a real standby."""
 
-from __future__ import annotations
-
 import asyncio
 import shutil
 import socket

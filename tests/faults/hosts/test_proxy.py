@@ -1,7 +1,5 @@
 """Behind an HTTP proxy, everything reaches Slack through it, except loopback and the hosts in NO_PROXY."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 import socket

@@ -1,7 +1,5 @@
 """Whoever watches over the program learns that acts cannot be recorded, that they can be again, and that it is stuck."""
 
-from __future__ import annotations
-
 import asyncio
 import resource
 import shutil

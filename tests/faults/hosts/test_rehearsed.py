@@ -1,7 +1,5 @@
 """A rehearsal breaks the bot's own side: what is not recorded is not acknowledged, and afterwards all goes on."""
 
-from __future__ import annotations
-
 import aiohttp
 import pytest
 

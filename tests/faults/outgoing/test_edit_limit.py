@@ -1,7 +1,5 @@
 """When edits are scarce, receipts and edits that hide words go first, and new messages do not wait."""
 
-from __future__ import annotations
-
 import secrets
 from dataclasses import replace
 

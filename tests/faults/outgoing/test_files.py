@@ -1,7 +1,5 @@
 """A file comes once, whatever Slack says, loses or forgets, and whenever the program is killed between its steps."""
 
-from __future__ import annotations
-
 import asyncio
 import io
 

@@ -1,7 +1,5 @@
 """Delivery for an app outside the Marketplace, to which Slack gives 15 messages of history once a minute."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

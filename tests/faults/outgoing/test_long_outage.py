@@ -1,7 +1,5 @@
 """Messages go soon after an outage ends, however long it lasted."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from unittest.mock import AsyncMock
 

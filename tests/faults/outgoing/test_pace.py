@@ -1,7 +1,5 @@
 """Slack's documented pace: a message a second in one conversation, some fifty drawn anew in a minute."""
 
-from __future__ import annotations
-
 import secrets
 from itertools import pairwise
 from types import SimpleNamespace

@@ -1,7 +1,5 @@
 """What Slack surely did not take is sent later, a reminder too; what it may have taken is looked for, and only that."""
 
-from __future__ import annotations
-
 import socket
 
 import aiohttp

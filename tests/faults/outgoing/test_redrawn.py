@@ -1,7 +1,5 @@
 """What is drawn and on its way while it changes is drawn again: no message stands before anybody that holds no more."""
 
-from __future__ import annotations
-
 import asyncio
 import secrets
 from datetime import timedelta

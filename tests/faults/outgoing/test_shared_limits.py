@@ -1,7 +1,5 @@
 """Slack counts the calls of every replica together, so the replicas share one count."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import AsyncExitStack, asynccontextmanager
 from datetime import timedelta

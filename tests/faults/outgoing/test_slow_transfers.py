@@ -1,7 +1,5 @@
 """A transfer may take as long as it needs if it keeps moving, and other messages do not wait for it."""
 
-from __future__ import annotations
-
 import asyncio
 import socket
 from contextlib import asynccontextmanager

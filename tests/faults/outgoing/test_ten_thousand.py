@@ -1,7 +1,5 @@
 """I12, I13 at length: ten thousand messages while one answer in ten is lost; all of them with QUORATE_PROOFS=all."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

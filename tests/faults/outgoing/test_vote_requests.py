@@ -1,7 +1,5 @@
 """I13: whatever interrupts the requests for an urgent vote, all twelve members are asked, once each."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from datetime import timedelta

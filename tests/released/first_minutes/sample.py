@@ -3,8 +3,6 @@
 The kept samples are this file's output under f93654ed: `python -m tests.released.first_minutes.sample 0062`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import base64
 import json

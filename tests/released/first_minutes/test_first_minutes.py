@@ -8,8 +8,6 @@ give the screen a message or function of its own.
   dispute or a veto. They were found by following the calls from `first_minutes.minutes`.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from pathlib import Path
 

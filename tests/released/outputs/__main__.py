@@ -1,7 +1,5 @@
 """Records the samples of the release that `bot` is imported from. See README.md."""
 
-from __future__ import annotations
-
 import argparse
 import tempfile
 from pathlib import Path

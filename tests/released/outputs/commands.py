@@ -1,7 +1,5 @@
 """Runs `quorate` commands in process, and describes what a program would read from each."""
 
-from __future__ import annotations
-
 import gzip
 import io
 import json

@@ -1,7 +1,5 @@
 """Reads and writes a file of samples: sections of lines, each under a line that starts with `## `."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 RELEASE = Path(__file__).parent / "0.7.0"

@@ -1,7 +1,5 @@
 """JSON's codes are the same in every language, and the manual lists exactly those."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """Exit statuses and `--json` output are those of the last release."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Exported tables and file names are those of the last release."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

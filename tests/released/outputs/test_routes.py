@@ -1,7 +1,5 @@
 """Downloads in Slack, by a private link and on the web page have the released headings, and can be imported."""
 
-from __future__ import annotations
-
 import io
 import re
 

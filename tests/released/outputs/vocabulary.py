@@ -3,8 +3,6 @@
 A stored database reaches few of them, so each case changes one real line of a register.
 """
 
-from __future__ import annotations
-
 import asyncio
 from dataclasses import replace
 from datetime import date

@@ -1,7 +1,5 @@
 """Meetings every so many weeks, in named months, or so many times a year."""
 
-from __future__ import annotations
-
 from collections import Counter
 from dataclasses import replace
 from datetime import UTC, date, datetime, time

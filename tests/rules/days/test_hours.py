@@ -1,7 +1,5 @@
 """A reminder reaches people in the morning of a working day by their own clocks, also when the clocks change."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime, timedelta
 from zoneinfo import ZoneInfo
 

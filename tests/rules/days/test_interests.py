@@ -1,7 +1,5 @@
 """A decision concerns an organisation if it names it whole, however it is written; and a year is counted by the terms."""
 
-from __future__ import annotations
-
 from datetime import date
 
 import pytest

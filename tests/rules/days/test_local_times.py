@@ -1,7 +1,5 @@
 """Every night of 2020 to 2045 in which clocks change: no time is lost, none counts twice, and no day has a hole."""
 
-from __future__ import annotations
-
 from datetime import date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 

@@ -1,7 +1,5 @@
 """Over every clock change of 2020 to 2045 no duty, no reminder's step and no deadline is lost, and none comes twice."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from dataclasses import replace
 from datetime import UTC, date, datetime, time, timedelta

@@ -1,7 +1,5 @@
 """The next days of meetings: in their rhythm, on the usual day, never on a bank holiday, with the notice for each."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import UTC, date, datetime, time, timedelta
 from pathlib import Path

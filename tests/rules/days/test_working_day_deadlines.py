@@ -1,7 +1,5 @@
 """Tasks that are due a number of working days before or after a meeting."""
 
-from __future__ import annotations
-
 from datetime import date
 
 import pytest

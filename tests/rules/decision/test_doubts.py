@@ -1,7 +1,5 @@
 """Whatever is not known of those who voted: a result is told only where every answer would give the same one."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import cache
 from itertools import product

@@ -1,7 +1,5 @@
 """A quorum that counts only those who vote for or against."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from datetime import timedelta

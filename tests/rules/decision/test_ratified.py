@@ -1,7 +1,5 @@
 """A meeting ratifies as it decides: with its quorum, agreed by all or carried by the share of the same class."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import MeetingVote

@@ -1,7 +1,5 @@
 """A ratification is counted from the same facts as a motion, and so gets the same count."""
 
-from __future__ import annotations
-
 from dataclasses import fields, replace
 
 import pytest

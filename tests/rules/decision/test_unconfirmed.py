@@ -1,7 +1,5 @@
 """Somebody acts for a member who has not said that they sent them: the result stands only where it is the same anyway."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """A count without names decides a motion only if every way of assigning it to those entitled gives the same result."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

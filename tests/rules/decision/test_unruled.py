@@ -1,7 +1,5 @@
 """A declared interest on which nobody ruled: the result stands only where it is the same whichever way that goes."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A majority of those present is a share of the votes that they can cast, not of their heads."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 

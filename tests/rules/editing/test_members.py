@@ -1,7 +1,5 @@
 """The lines of the form for roles."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.editing.edit import list_questions

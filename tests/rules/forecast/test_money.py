@@ -1,7 +1,5 @@
 """A member says that a decision commits money: it needs what money needs, and never less than before."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path

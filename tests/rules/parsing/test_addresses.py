@@ -1,7 +1,5 @@
 """Names and e-mail addresses, as they are typed or copied from an e-mail."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.parsing.addresses import NoAddressError, email_typed, people_typed

@@ -1,7 +1,5 @@
 """Reading a pasted agenda's numbers, titles and standing items."""
 
-from __future__ import annotations
-
 from datetime import date
 
 import pytest

@@ -1,7 +1,5 @@
 """Days as people write them in Britain, in English and Welsh."""
 
-from __future__ import annotations
-
 from datetime import date
 
 import pytest

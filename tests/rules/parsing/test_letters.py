@@ -1,7 +1,5 @@
 """What is invisible goes, and what is one picture stays one."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """Links are taken as they are copied, one a line; all other words stay as they are."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.parsing.text import link_typed, links_typed

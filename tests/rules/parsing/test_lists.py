@@ -1,7 +1,5 @@
 """A list that is pasted is its lines; the agenda numbers them itself."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.parsing.text import lines_typed

@@ -1,7 +1,5 @@
 """A motion without a title is named by its whole wording, or else by its reference."""
 
-from __future__ import annotations
-
 import copy
 
 import pytest

@@ -1,7 +1,5 @@
 """An organisation that somebody declared is found in Welsh words, and among several in one field."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.parsing.text import changed_names

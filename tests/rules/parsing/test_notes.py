@@ -1,7 +1,5 @@
 """Pasted notes keep their lists and tables, and lose no word."""
 
-from __future__ import annotations
-
 import random
 import re
 

@@ -1,7 +1,5 @@
 """A decision, a body and a sub-verb are known however they are typed."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.parsing.commands import Named, body_typed, command_typed, decision_typed

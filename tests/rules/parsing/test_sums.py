@@ -1,7 +1,5 @@
 """Sums of money as people write them: taken where they mean one, asked where they mean two, refused otherwise."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

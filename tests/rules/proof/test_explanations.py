@@ -1,7 +1,5 @@
 """No explanation contradicts its result: chance puts terms together and votes by them, and the findings are read."""
 
-from __future__ import annotations
-
 import random
 from collections import Counter
 

@@ -1,7 +1,5 @@
 """A count without names is compared with every assignment of it, and with the auditor's verifier."""
 
-from __future__ import annotations
-
 import json
 import random
 from collections import Counter

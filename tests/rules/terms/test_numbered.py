@@ -1,7 +1,5 @@
 """Which roles are interchangeable, and the title that they share."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import yaml

@@ -1,7 +1,5 @@
 """A fallback's vote may replace one majority. A file must say what happens to any other."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 
 import pytest

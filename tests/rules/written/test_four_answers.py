@@ -1,7 +1,5 @@
 """Whoever is asked of a decision says the same: `check`, `explain`, `whatif`, and the service that decides live."""
 
-from __future__ import annotations
-
 import io
 from functools import cache
 from pathlib import Path

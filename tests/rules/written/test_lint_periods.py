@@ -1,7 +1,5 @@
 """Lint compares the number and unit of a period or frequency with the wording of its clause."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Bodies of up to 5,000 members: so many seats that are all alike, or each in a line of its own."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.engine.decide import decide

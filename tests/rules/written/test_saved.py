@@ -1,7 +1,5 @@
 """Terms and cases are read as people save and copy them; what cannot be taken is named with its line and its cure."""
 
-from __future__ import annotations
-
 import codecs
 
 import pytest

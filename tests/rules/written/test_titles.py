@@ -1,7 +1,5 @@
 """Terms may give the names of what they speak of in another language, without changing what is compared or kept."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """A vote between meetings without a quorum goes on the next agenda by one tap, linked to the decision, and once."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

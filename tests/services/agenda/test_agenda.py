@@ -1,7 +1,5 @@
 """The agenda of a meeting: who sets it, what comes late, and what comes on it by itself."""
 
-from __future__ import annotations
-
 from bot.services.agenda.adding_items import LeaveOut, leave_out
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from storage.facts import ItemKind, ItemState, SittingState

@@ -1,7 +1,5 @@
 """The check that ends a pasted agenda: what it presets, and what each answer does."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

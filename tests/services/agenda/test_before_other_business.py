@@ -1,7 +1,5 @@
 """An item that is added before the meeting goes before "Any other business", whatever follows that."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.views.console.forms import render_missing_item

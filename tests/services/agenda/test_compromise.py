@@ -1,7 +1,5 @@
 """After a split vote, the partners can try a compromise under the same item (PMG 4.3)."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.console.commands import SetProgress, change_progress

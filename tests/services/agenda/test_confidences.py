@@ -1,7 +1,5 @@
 """An item that is kept among the members: who marks it, and what else bears its name."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential

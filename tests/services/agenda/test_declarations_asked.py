@@ -1,7 +1,5 @@
 """At a meeting no vote is opened before declarations of interest were asked for: clause 3.2.7, and P4(d)."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

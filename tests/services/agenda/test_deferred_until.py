@@ -1,7 +1,5 @@
 """An item that is deferred to a later day skips the meetings before it, however many there are."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

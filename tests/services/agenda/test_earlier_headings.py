@@ -1,7 +1,5 @@
 """Agendas that 0.4.0 stored get their headings on upgrade, and what was already decided stays as it was."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.cli.command import main

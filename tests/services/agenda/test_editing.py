@@ -1,7 +1,5 @@
 """Standing items, and editing an agenda without getting round the rules on interests, agreement and notice."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A safeguard shows where it stops, and whoever applies it can cover the lines that follow."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Ruling

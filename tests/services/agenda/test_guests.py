@@ -1,7 +1,5 @@
 """A guest is in the body's channel only while their item is taken; whoever was there before is never removed."""
 
-from __future__ import annotations
-
 import pytest
 from slack_sdk.errors import SlackApiError
 

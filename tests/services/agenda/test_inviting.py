@@ -1,7 +1,5 @@
 """Somebody is invited to a meeting for one item: they are told, they may say that they are there, and never vote."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.agenda.adding_items import LeaveOut, leave_out

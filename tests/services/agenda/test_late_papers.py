@@ -3,8 +3,6 @@
 The cluster's papers are due five clear days before 3 December, which is 27 November.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 

@@ -1,7 +1,5 @@
 """What a meeting did not settle goes on the next agenda, but never on that of a meeting called for what it names."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.rules.facts.record import Choice

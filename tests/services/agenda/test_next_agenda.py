@@ -1,7 +1,5 @@
 """Ratifications and chair's actions are on the next agenda from the moment they arise, and on no other."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

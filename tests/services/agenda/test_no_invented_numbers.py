@@ -1,7 +1,5 @@
 """Her agenda keeps her numbers and gains none, and a section title is not minuted as business."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Ruling

@@ -1,7 +1,5 @@
 """A matter that is raised under "Any other business" becomes an item of its own, as far as the terms allow."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.meetings.chairing import Begin, begin

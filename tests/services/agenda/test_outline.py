@@ -1,7 +1,5 @@
 """The check shows a pasted agenda's outline, which can be changed there. Every part has its item's safeguards."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """What the agenda and the pack contain."""
 
-from __future__ import annotations
-
 from bot.documents.model import Heading, Table
 from bot.documents.model.kept import said_in
 from bot.services.briefs.documents import Document, DocumentQuery, document

@@ -1,7 +1,5 @@
 """Cluster 5.5 and PCPG 5: papers are added to items and decisions, and go out with the agenda by a day."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """A pasted agenda keeps its numbers, its order and every line."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Which of two unapproved sets of minutes a pasted line is taken to be."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.services.agenda.helpers.agenda_check import FINAL, KEPT, show

@@ -1,7 +1,5 @@
 """A referral belongs to its motion, whatever else is decided under the same item (PMG 4.3 and 5.2)."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

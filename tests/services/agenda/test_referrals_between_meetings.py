@@ -1,7 +1,5 @@
 """A decision that opens later than its form was sent ends a referral only if its proposer said that it replaces it."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

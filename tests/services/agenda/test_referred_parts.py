@@ -1,7 +1,5 @@
 """A referral can be continued under its item's heading or parts (PMG 4.3), and nothing passes between the parts."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.agenda.sub_items import set_heading

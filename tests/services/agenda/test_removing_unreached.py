@@ -1,7 +1,5 @@
 """Business that was not reached can be removed from the next agenda, and its bars still count."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Pasting an agenda whose headings were reworded, or lost their numbers, separates no business from its safeguards."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.parsing.agendas import read_agenda

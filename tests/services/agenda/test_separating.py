@@ -1,7 +1,5 @@
 """Someone can say that an item is no longer part of its heading. Renumbering alone spreads no safeguard."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Ruling

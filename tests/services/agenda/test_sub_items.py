@@ -1,7 +1,5 @@
 """A sub-item keeps its heading, and takes its confidentiality, notice and deferral."""
 
-from __future__ import annotations
-
 from dataclasses import fields
 from datetime import timedelta
 from random import Random

@@ -1,7 +1,5 @@
 """A matter that the partners did not agree: its attempts (PMG 4.3), and the one agenda that it is on."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential

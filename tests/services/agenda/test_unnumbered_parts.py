@@ -1,7 +1,5 @@
 """Whatever looks like a part of an item is one."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Ruling

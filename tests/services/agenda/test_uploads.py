@@ -1,7 +1,5 @@
 """Uploaded papers: who may have them, the pack, the record, and erasure."""
 
-from __future__ import annotations
-
 import io
 import re
 import sqlite3

@@ -1,7 +1,5 @@
 """Who acts for a member at a meeting: nobody in the seat of one who is there, and no seat changes hands in a vote."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice

@@ -1,7 +1,5 @@
 """Somebody acts for a member on the word of whoever runs the meeting: the member is asked, and nothing rests on it."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Whom a member can send is offered, and nobody else; whoever can send nobody is told why before the form."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.rules.facts.findings import Refusal

@@ -1,7 +1,5 @@
 """What passes to the deputy of a Chair who is away, what does not, and how the members name one."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Who acts for a member, or holds their proxy, does so until it ends: what was done by then stands."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """What one meeting leaves comes to the next that is held, whatever becomes of the meetings in between."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.rules.facts.record import Choice

@@ -1,7 +1,5 @@
 """A deputy whom a ruling leaves out of one decision still covers the rest, and is never told otherwise."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.meetings.attendance import NoteActing, note_acting

@@ -1,7 +1,5 @@
 """Somebody is named for a meeting by its deadline, and a member sends somebody to so many meetings of a year."""
 
-from __future__ import annotations
-
 import copy
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """A non-voting member may be the deputy of their own organisation's voting member, and then counts once."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

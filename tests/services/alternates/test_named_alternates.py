@@ -1,7 +1,5 @@
 """The alternate whom a member has named goes before anybody noted for that member on another's word."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.meetings.attendance import NoteOthers, note_others

@@ -1,7 +1,5 @@
 """Whoever acts for a member from today on votes on what is open today, unless somebody has voted for the seat."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.jobs.periodic import sweep

@@ -1,7 +1,5 @@
 """What cover stood at a past moment. It stands from its acceptance, and until the moment that it is ended."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A proxy for a time goes with each decision of that time: those that are open, and those that are opened."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice

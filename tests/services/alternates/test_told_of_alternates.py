@@ -1,7 +1,5 @@
 """What a member's word on whom they sent would do, and did: told to the member, and to all who heard the result."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.text import words

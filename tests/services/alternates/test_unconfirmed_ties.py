@@ -1,7 +1,5 @@
 """A tie that depends on an unconfirmed deputy gets its casting vote at the meeting. The result waits for the member."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """The Lead names a member to meet "Cluster Lead or nominated deputy" (3.1.1) on one vote between meetings."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

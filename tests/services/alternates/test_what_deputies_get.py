@@ -1,7 +1,5 @@
 """A deputy gets every open vote on accepting, and then whatever the member gets, for as long as the nomination lasts."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Apologies call a named deputy until the start time, and messages about an absence say who really covers it."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

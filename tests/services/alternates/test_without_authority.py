@@ -1,7 +1,5 @@
 """Where terms ask for delegated authority, whoever was sent to attend does not vote, whenever they come in."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Who stays away: whoever presides hears of it, and the year is counted for those who may see it."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from datetime import timedelta
 

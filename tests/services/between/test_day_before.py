@@ -1,7 +1,5 @@
 """On the last working morning before a meeting its members and the secretariat hear when and where it is; nobody else does, and once."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 from bot.services.meetings.attendance import NoteSelf, note_self

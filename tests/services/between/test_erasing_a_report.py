@@ -1,7 +1,5 @@
 """An erasure says when a report has taken the text into the parent committee's record."""
 
-from __future__ import annotations
-
 from bot.jobs.periodic import sweep
 from bot.services.bodies.erasure import Erase, erase
 from bot.text import words

@@ -1,7 +1,5 @@
 """A file of bodies says which of them reports to which."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from bot.adoption import BodyEntry, adopt

@@ -1,7 +1,5 @@
 """Risks and matters for attention are recalled until they are closed; sub-groups end on their day."""
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A member who missed too much: told at once, left out of the base or without a vote, until they come again."""
 
-from __future__ import annotations
-
 import copy
 import io
 from datetime import timedelta

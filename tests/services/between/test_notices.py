@@ -1,7 +1,5 @@
 """Each person sets how much they are sent; what cannot wait, and what is theirs, comes whatever they chose."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 

@@ -1,7 +1,5 @@
 """The report that goes to the body above: whose words it has, where it begins, and who gets the file."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """What a cluster sends to the planning group: on its agenda, with what is asked, and back with what became of it."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime, timedelta
 from itertools import count
 

@@ -1,7 +1,5 @@
 """A committee with one person in each kind of role, from the Chair to a stranger."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate

@@ -1,7 +1,5 @@
 """A committee outside the UK has its own order of dates and its own time."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.briefs.absences import TypedCoverQuery, read_typed_cover

@@ -3,8 +3,6 @@
 The expected people come from the manual (permissions, minutes, deputies and actions), not from the product's tables.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from bot.documents.model.kept import said_in

@@ -1,7 +1,5 @@
 """A body goes live once a second person has activated it."""
 
-from __future__ import annotations
-
 from bot.services.briefs.setup import DraftsQuery, my_drafts
 from bot.services.setup.activation import (
     AnswerDraft,

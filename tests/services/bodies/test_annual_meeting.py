@@ -1,7 +1,5 @@
 """From the vote that elects them, a meeting's new officers take the place of the old ones."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling

@@ -1,7 +1,5 @@
 """Rules from an interview go live only when a second person's answers to the examples agree with them."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

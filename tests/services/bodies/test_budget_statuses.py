@@ -1,7 +1,5 @@
 """The budgets page reads the status of only the decisions that it lists, and shows the same as if it read them all."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown

@@ -1,7 +1,5 @@
 """Budgets: what was given, what decisions have promised of it, and what is left, said wherever a sum is decided on."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice

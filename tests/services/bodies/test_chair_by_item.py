@@ -1,7 +1,5 @@
 """In a write-up, the order of business decides who chaired an item. The order of entry does not."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

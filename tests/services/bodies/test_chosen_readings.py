@@ -1,7 +1,5 @@
 """Doubtful points that a body reads otherwise: what people may do, and are told, follows its answers."""
 
-from __future__ import annotations
-
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.decisions.signature import Sign, sign

@@ -1,7 +1,5 @@
 """An annual meeting that changes both officers can still fill its one vacancy."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

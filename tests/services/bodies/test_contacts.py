@@ -1,7 +1,5 @@
 """People outside the workspace who hold an office are entered, changed and ended, and the log keeps each of it."""
 
-from __future__ import annotations
-
 from bot.services.bodies.members import ContactKept, KeepContact, keep_contact
 from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.checks.fields import FieldErrors

@@ -1,7 +1,5 @@
 """A committee's amounts are in its own currency, in every message and file, and are never mixed with another's."""
 
-from __future__ import annotations
-
 import io
 import json
 import re

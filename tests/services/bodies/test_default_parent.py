@@ -1,7 +1,5 @@
 """Set-up says which parent committee applies if none is chosen."""
 
-from __future__ import annotations
-
 from bot.services.briefs.setup import DraftQuery, draft_brief
 from bot.text import words
 from bot.views.bodies.activation import review

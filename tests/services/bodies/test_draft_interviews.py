@@ -1,7 +1,5 @@
 """A draft whose terms come from an interview is submitted only with the terms built from its finished answers."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.briefs.setup import DraftQuery, draft_brief

@@ -1,7 +1,5 @@
 """After an upgrade, a committee's officers are asked once about what earlier releases could have got wrong."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 import pytest

@@ -1,7 +1,5 @@
 """Electing an officer changes who holds the office, and never who is a member or who is present."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """An election that is corrected to not carried is undone, even if the officer has taken office."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.bodies.holders import Place, current

@@ -1,7 +1,5 @@
 """Every date about a committee is in its own time zone, wherever the person who enters something is."""
 
-from __future__ import annotations
-
 import re
 from datetime import datetime
 from zoneinfo import ZoneInfo

@@ -1,7 +1,5 @@
 """When a body is set up, each holder's first day in post and the channel's language are asked for."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.checks.fields import FieldErrors

@@ -1,7 +1,5 @@
 """A board that has no free place says what follows, and how to add one."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

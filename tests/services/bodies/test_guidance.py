@@ -1,7 +1,5 @@
 """Guidance and principles that the terms name are read with the clauses; a decision says who was consulted."""
 
-from __future__ import annotations
-
 from bot.services.bodies.members import MembersQuery, members
 from bot.services.bodies.terms import EnterGuidance, enter_guidance
 from bot.text import words

@@ -1,7 +1,5 @@
 """Whoever presides, signs or keeps the record is replaced by two people, and never by a word of their own."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

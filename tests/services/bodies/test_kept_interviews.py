@@ -1,7 +1,5 @@
 """An interview and its cases stay with the version of the terms that came from them."""
 
-from __future__ import annotations
-
 import json
 from zipfile import ZipFile
 

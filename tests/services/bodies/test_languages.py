@@ -1,7 +1,5 @@
 """Everybody chooses the language in which they read; those in charge choose what the body's channel reads."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.bodies.languages import (

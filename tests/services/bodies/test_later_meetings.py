@@ -1,7 +1,5 @@
 """A later meeting has the officers whom the committee elected, whenever their appointments are agreed."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

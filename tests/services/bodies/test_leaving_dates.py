@@ -1,7 +1,5 @@
 """A leaver is a member up to and including their last day."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Somebody leaves the body in the midst of a meeting: they decide there to its end, and their successor afterwards."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.services.briefs.explanation import VerifyQuery, verify

@@ -1,7 +1,5 @@
 """A member's last day holds even if Quorate was not running when it ended."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Whoever appoints people or ends appointments changes who decides afterwards, never who decides what is under way."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

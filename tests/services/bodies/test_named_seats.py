@@ -1,7 +1,5 @@
 """Several seats under one title, members besides the model's, and seats that follow whoever chairs another body."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.services.bodies.appointments import settle

@@ -1,7 +1,5 @@
 """Whoever joins a body hears what is open for their vote, when it meets next, and what to do first."""
 
-from __future__ import annotations
-
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.text import words
 from bot.views.messages import RENDER

@@ -1,7 +1,5 @@
 """Where roles represent someone or are named by a rule, an election moves the office and no one changes role."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

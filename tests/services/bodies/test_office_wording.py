@@ -1,7 +1,5 @@
 """What the minutes and messages say when an officer changes."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.bodies.appointments import EndAppointment, end_appointment

@@ -1,7 +1,5 @@
 """The country, region and time zone on "Your rules"."""
 
-from __future__ import annotations
-
 from datetime import date
 
 import pytest

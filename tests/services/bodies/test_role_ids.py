@@ -1,7 +1,5 @@
 """Terms from an interview take their role IDs from the terms in force."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.terms.reading import read_terms

@@ -1,7 +1,5 @@
 """Whoever is refused an act reads of people by name, if they may see who sits where."""
 
-from __future__ import annotations
-
 from bot.services.participants.viewers import SeatedQuery, seated
 from tests.support.services.world import CHANNEL, PEOPLE, STRANGER
 

@@ -1,7 +1,5 @@
 """Who may see what: every cell of the table, through the questions that pages, messages and files ask."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.findings import Refusal

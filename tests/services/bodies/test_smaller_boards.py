@@ -1,7 +1,5 @@
 """A committee that becomes smaller loses its vacancies first, and no one is shown the number of their role."""
 
-from __future__ import annotations
-
 import json
 from datetime import timedelta
 

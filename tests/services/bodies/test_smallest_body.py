@@ -1,7 +1,5 @@
 """A body whose terms say no more than terms must: it calls a meeting, decides there, and closes it."""
 
-from __future__ import annotations
-
 from bot.rules.facts.findings import Result
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.chairing import Begin, begin

@@ -1,7 +1,5 @@
 """A body that runs under earlier shipped terms is offered those that ship now, once; two people take them over."""
 
-from __future__ import annotations
-
 import copy
 import json
 

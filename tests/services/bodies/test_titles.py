@@ -1,7 +1,5 @@
 """The names that terms give in another language reach their readers, and only the title goes on record."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date, timedelta
 

@@ -1,7 +1,5 @@
 """A majority that the forms write is of votes, and a committee that has one of heads is offered the correction."""
 
-from __future__ import annotations
-
 import io
 
 import pytest

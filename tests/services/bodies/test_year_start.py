@@ -1,7 +1,5 @@
 """A committee says when its financial year starts, and its financial log follows."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 import pytest

@@ -1,7 +1,5 @@
 """Helpers for tests in which a member denies what the secretary alone recorded at a meeting."""
 
-from __future__ import annotations
-
 from bot.services.decisions.objections import Deny, deny
 from bot.services.meetings.chairing import Preside, preside
 from bot.services.meetings.motions import record_show_of_hands

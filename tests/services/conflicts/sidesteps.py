@@ -1,7 +1,5 @@
 """A cluster meeting at which the GP must withdraw from "Minibus". Spending needs 9 of 12, or 9 of 11 (clause 3.2.4)."""
 
-from __future__ import annotations
-
 from bot.rules.facts.record import Ruling
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate

@@ -1,7 +1,5 @@
 """A member's "I was absent" applies to everything that the meeting decided. A cluster's quorum is 6 (clause 5.2)."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Cluster 3.2.7: “Individual members may be asked to abstain from a vote or decision” by whoever presides."""
 
-from __future__ import annotations
-
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
 from bot.services.conflicts.declaring_and_ruling import (

@@ -1,7 +1,5 @@
 """What a ruling's request and a vote's Details say about an interest, and who is offered the way to change it."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Ruling

@@ -1,7 +1,5 @@
 """A ruling is announced again only once its item is known to be coming back."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Spending on a whole profession warns its members, the officers and the signatory, and bars no one."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.findings import Result

@@ -1,7 +1,5 @@
 """An interest declared on an agenda item stands there, with its ruling, where the item is taken, decided and minuted."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """What a meeting answered when it was asked to ratify falls with those who deny it: the next meeting is asked."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 
 import pytest

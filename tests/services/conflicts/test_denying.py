@@ -1,7 +1,5 @@
 """One person's word on who was there and agreed: those who are counted hear of it, and can say that it is not so."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

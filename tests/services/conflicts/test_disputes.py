@@ -1,7 +1,5 @@
 """Votes taken down for members who say after the close that they were not theirs: nothing follows from them alone."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

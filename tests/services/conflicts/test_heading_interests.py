@@ -1,7 +1,5 @@
 """An interest in a heading applies to its parts (cluster 3.2.7). Spending needs 9 of 12 members, or 9 of 11 (3.2.4)."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Ruling

@@ -1,7 +1,5 @@
 """An interest that is declared after a decision leaves the count, but a result that rests on it is reported."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A request to sign or confirm names anyone who took part despite a sign of an interest, and no one else."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

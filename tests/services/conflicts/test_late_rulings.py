@@ -1,7 +1,5 @@
 """A declared interest on which nobody ruled before the close: the result waits for the ruling, or does not need it."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A ruling bars the person, in every role that they hold or later take."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

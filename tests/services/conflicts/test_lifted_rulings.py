@@ -1,7 +1,5 @@
 """Lifting a ruling gives the vote back to a deputy or proxy whom it had stopped (cluster 3.2.2 and 3.2.7)."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.findings import Result

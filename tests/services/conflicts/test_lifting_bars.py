@@ -1,7 +1,5 @@
 """Only someone who may rule lifts a bar. With nine present, spending needs every vote (cluster 3.2.4)."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

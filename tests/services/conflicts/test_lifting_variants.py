@@ -1,7 +1,5 @@
 """The rule on lifting a bar holds whoever casts the vote, and whoever rules. Spending needs 9 (cluster 3.2.4)."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Many deputies whom nobody confirmed, and many interests without a ruling: nobody waits while they are weighed."""
 
-from __future__ import annotations
-
 from bot.rules.engine import decide as deciding
 from bot.rules.engine import scenarios
 from bot.rules.facts.record import Choice

@@ -3,8 +3,6 @@
 The figures are those of clause 3.2.4: spending needs 75% of the members who may vote, so 9 of 12 and 9 of 11.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.findings import Result

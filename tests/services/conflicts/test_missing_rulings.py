@@ -1,7 +1,5 @@
 """A ruling that nobody gave weighs as the ruling would, also where the person votes through another's seat."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling

@@ -1,7 +1,5 @@
 """Whoever is noted as gone before a decision was taken hears of it, and can say that it is not so."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice

@@ -1,7 +1,5 @@
 """`quorate doctor` lists the decisions of earlier releases in which someone voted despite a ruling."""
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 from dataclasses import replace
 from datetime import timedelta

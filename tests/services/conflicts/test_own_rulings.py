@@ -1,7 +1,5 @@
 """Where members rule on their own conflicts: they say at once whether they vote, and nobody else is asked."""
 
-from __future__ import annotations
-
 import copy
 
 import pytest

@@ -1,7 +1,5 @@
 """The secretary records an interest that came by email or phone. Her entry alone changes no result."""
 
-from __future__ import annotations
-
 import copy
 
 import pytest

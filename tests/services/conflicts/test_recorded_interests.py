@@ -1,7 +1,5 @@
 """The secretary records an interest that was declared aloud, and the ruling that was given in the room."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """A member's receipt for an interest that was recorded for them is held, and gives the ruling as it stands."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

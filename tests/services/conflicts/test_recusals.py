@@ -1,7 +1,5 @@
 """A ruling bars the person as well as the seat; whoever has a conflict neither picks the judge nor blocks the body."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.findings import Result

@@ -1,7 +1,5 @@
 """The officers learn of withdrawals and matching entries in the register before business is discussed."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A request to sign describes interests in words that fit the decision."""
 
-from __future__ import annotations
-
 from bot.rules.facts.record import Channel, Ruling
 from bot.services.conflicts.declaring_and_ruling import RuleOnConflict, rule_on_conflict
 from tests.services.conflicts.sidesteps import REWORDED, read_request, register

@@ -3,8 +3,6 @@
 £12,500 needs 9 of the 12 (clause 3.2.4). In most of these tests eight others vote for it, so the ninth vote decides.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.findings import Refusal

@@ -1,7 +1,5 @@
 """Somebody presides for a member who has not said that they sent them: they rule on nobody's interest."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling

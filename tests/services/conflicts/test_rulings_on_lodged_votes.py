@@ -1,7 +1,5 @@
 """Before an item is taken, a ruling's own message says what became of the member's lodged vote, but not its choice."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """A bar on an item that was only discussed or deferred is not mentioned on the meeting's unrelated payments."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

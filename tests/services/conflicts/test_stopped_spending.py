@@ -1,7 +1,5 @@
 """An objection stops spending, never restarts it, and reaches the signatory. Spending needs 9 of a cluster's 12."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

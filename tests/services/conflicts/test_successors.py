@@ -3,8 +3,6 @@
 An ordinary decision needs more than half of the members who may vote (cluster 3.2.4): 7 of 12, or 6 of 11.
 """
 
-from __future__ import annotations
-
 import io
 
 import pytest

@@ -1,7 +1,5 @@
 """A meeting ratifies with a member on whose declared interest nobody ruled: what hangs on the ruling waits for it."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

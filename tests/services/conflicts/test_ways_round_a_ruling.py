@@ -1,7 +1,5 @@
 """Each way round a ruling either keeps the bar or is shown to the signatory."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

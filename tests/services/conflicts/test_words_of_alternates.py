@@ -1,7 +1,5 @@
 """Whom a member has not confirmed votes, and says nothing else that binds; whom the member did not send had no part."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 
 from bot.services.decisions.spending_flags import SayMoney, say_money

@@ -4,8 +4,6 @@ Each later correction counts both. Any valid refusal decides, or else any valid 
 six of its 12 members.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from random import Random
 from types import SimpleNamespace

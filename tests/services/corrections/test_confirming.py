@@ -1,7 +1,5 @@
 """Whose word a correction needs, and what the verifiers make of one that did not get it."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling

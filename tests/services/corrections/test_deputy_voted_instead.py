@@ -3,8 +3,6 @@
 Nine of the cluster's 12 members attend, with the dentist's deputy. Spending needs all nine votes (clause 3.2.4).
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Interests and attendance that are entered out of turn. The cluster's spending needs 75% (clause 3.2.4)."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Ruling

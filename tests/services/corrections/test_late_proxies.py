@@ -1,7 +1,5 @@
 """Proxy votes that are lodged after their item was decided. The cluster's spending needs 9 of 12 (clause 3.2.4)."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Which objections to a meeting's record each reader is shown."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Ruling

@@ -1,7 +1,5 @@
 """A corrected count names the people who were in the room."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.briefs.corrections import CorrectingQuery, read_correcting

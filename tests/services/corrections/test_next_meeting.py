@@ -1,7 +1,5 @@
 """Objections as requests for corrections, reopening a meeting, and what the next meeting settles."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

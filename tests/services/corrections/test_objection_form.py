@@ -1,7 +1,5 @@
 """One form says what was true, on a motion, a ratification, a consensus or a count without names."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice

@@ -3,8 +3,6 @@
 The cluster's quorum is six of its twelve members (clause 5.2).
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

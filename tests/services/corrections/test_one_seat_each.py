@@ -1,7 +1,5 @@
 """A correction can't make one person the deputy of two members on the same item."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """When a change to a tick or an interest is a slip, and what an open meeting does with it."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Partners who must be unanimous do not settle each other's objections."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 from bot.rules.facts.record import Choice

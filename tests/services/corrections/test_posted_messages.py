@@ -1,7 +1,5 @@
 """What members read about a ratification or a vote, before and after the record is corrected."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.services.decisions.signature import Sign, sign

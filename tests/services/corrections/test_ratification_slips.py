@@ -1,7 +1,5 @@
 """The recorder changes or removes her own answer on a ratification, until someone has been sent it."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling

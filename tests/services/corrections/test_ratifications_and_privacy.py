@@ -1,7 +1,5 @@
 """Correcting a meeting's answer on ratification, and what a correction shows of confidential business."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential

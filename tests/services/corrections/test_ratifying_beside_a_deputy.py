@@ -3,8 +3,6 @@
 Spending needs 75% of all 12 members (3.2.4), so with three against, the deputy's vote is the ninth.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

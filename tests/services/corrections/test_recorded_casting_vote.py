@@ -1,7 +1,5 @@
 """A meeting is corrected while a casting vote that the secretary recorded is still to be confirmed."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

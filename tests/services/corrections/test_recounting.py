@@ -1,7 +1,5 @@
 """A correction changes the record, and everything at the meeting is counted again."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

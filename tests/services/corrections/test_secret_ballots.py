@@ -1,7 +1,5 @@
 """A correction that removes one vote from a secret ballot reveals it, so the member is warned before agreeing."""
 
-from __future__ import annotations
-
 from bot.rules.facts.record import Choice, Ruling
 from storage.facts.record_corrections import InterestChange
 from tests.support.services.corrections.correcting import confirm, correct, get_count

@@ -1,7 +1,5 @@
 """A draft that has been sent follows whatever is confirmed, corrected or added before it is approved."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.handlers.core.meeting_answers import drop_correction_and_store, send_and_store

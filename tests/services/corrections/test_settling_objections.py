@@ -1,7 +1,5 @@
 """Who can object, how the secretary is led to the correction, and what everyone reads once it is settled."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.corrections.drafts import AcceptObjection, accept_objection

@@ -1,7 +1,5 @@
 """After a slip, a motion needs a second person exactly if the right entry would have."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A mistaken "same matter" goes with its motion, unless someone has been told of it or has relied on it."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """A slip shows no one anything that then vanishes. If it can't equal a right entry, it is an ordinary correction."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

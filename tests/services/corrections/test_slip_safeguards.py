@@ -1,7 +1,5 @@
 """A slip never avoids a second person, loses a member's own vote or shows what was removed."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling

@@ -1,7 +1,5 @@
 """A recorder's own slip is put right silently. Anything else is a correction, even while the meeting is open."""
 
-from __future__ import annotations
-
 import asyncio
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Correcting a result that no second person has confirmed. Spending needs 9 of the 12 members (clause 3.2.4)."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.briefs.corrections import CorrectingQuery, read_correcting

@@ -1,7 +1,5 @@
 """A ratification that one correction leaves without a quorum is counted again by the next."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

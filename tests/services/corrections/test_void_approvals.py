@@ -1,7 +1,5 @@
 """A correction can show that minutes were approved without a quorum, which in a cluster is 6 of its 12 members."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A casting vote outlasts a correction only if the tie was waiting already, for the same person."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Ruling

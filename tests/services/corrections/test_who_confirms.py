@@ -1,7 +1,5 @@
 """A correction's second person is never its author, an objector, or someone with an interest in what would change."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Ruling

@@ -1,7 +1,5 @@
 """Nobody commits money by an ordinary decision, nor another sum than the words say."""
 
-from __future__ import annotations
-
 from time import process_time
 from timeit import repeat
 

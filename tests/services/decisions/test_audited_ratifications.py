@@ -1,7 +1,5 @@
 """The auditor's verifier recounts every ratification, or says which it left out and why."""
 
-from __future__ import annotations
-
 import io
 from datetime import timedelta
 

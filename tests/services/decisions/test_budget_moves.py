@@ -1,7 +1,5 @@
 """An officer moves spending to another budget, with a reason."""
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Spending belongs to the year of the budget that was chosen for it."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime
 
 import pytest

@@ -1,7 +1,5 @@
 """Who has the casting vote, and how a tie ends without one: declined, lapsed, or with no one to give it."""
 
-from __future__ import annotations
-
 import io
 from datetime import UTC, datetime, timedelta
 

@@ -1,7 +1,5 @@
 """The person who has the casting vote waits for the ruling on their own interest, which is requested at once."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """The receipt of a chair who has no ordinary vote, and gives the casting vote."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice

@@ -1,7 +1,5 @@
 """What was already committed stays in view, and is asked for whenever spending that could start is stopped."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Once the same matter was decided again, nothing completes the decision before it: nobody's word, vote or signature."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """What one person decides for all: never what they were kept from, nor an interest of theirs before somebody ruled."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.findings import Waiting

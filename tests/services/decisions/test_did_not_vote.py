@@ -1,7 +1,5 @@
 """If a role changes hands during a vote, the result names the member who had its vote at the close."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.text import words

@@ -1,7 +1,5 @@
 """Only someone who can read a confidential decision can make it public, and they are told what that releases."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Ruling

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import unicodedata
 from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo

@@ -1,7 +1,5 @@
 """The Chair can extend a vote once, by up to a week, while someone has yet to vote."""
 
-from __future__ import annotations
-
 import asyncio
 import copy
 from datetime import UTC, datetime, timedelta

@@ -1,7 +1,5 @@
 """`/quorate extend` offers only the votes that the person can extend."""
 
-from __future__ import annotations
-
 from bot.services.briefs.register import list_choices
 from bot.services.votes.my_votes import MeantQuery
 from tests.support.services.world import PEOPLE, SEATS

@@ -1,7 +1,5 @@
 """A decision's fields are copied in several places. Each place must carry a field over, or be listed as leaving it."""
 
-from __future__ import annotations
-
 import json
 from collections import defaultdict
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """What people are told after a decision is carried: when to sign, when to ratify, and when to stop."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling

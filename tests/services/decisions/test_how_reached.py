@@ -1,7 +1,5 @@
 """The request to sign, How this was decided, the minutes and the logs say how a decision was reached."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.documents.model.kept import said_in

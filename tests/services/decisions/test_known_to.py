@@ -1,7 +1,5 @@
 """To whoever does not belong to a body none of its decisions and meetings exists, but what stands in its own channel."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 import pytest

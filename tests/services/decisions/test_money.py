@@ -1,7 +1,5 @@
 """Any voting member can say, until the close, that a decision involves spending: it then needs what money needs."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.findings import Waiting

@@ -1,7 +1,5 @@
 """Said late that a decision commits money, members get the time that the terms give a vote on money."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from datetime import datetime, timedelta
 

@@ -1,7 +1,5 @@
 """A payment can be agreed in the same words at each meeting."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A disputed decision can be refused, not ratified; and whoever objected by mistake withdraws the objection."""
 
-from __future__ import annotations
-
 import json
 from datetime import timedelta
 

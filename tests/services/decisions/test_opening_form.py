@@ -1,7 +1,5 @@
 """The form that opens a decision: who is offered it, and what is answered at its fields."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """How long a vote stays open is counted by the terms' own calendar, in the form and when it is sent."""
 
-from __future__ import annotations
-
 import copy
 from datetime import UTC, datetime, timedelta
 

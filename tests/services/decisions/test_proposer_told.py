@@ -1,7 +1,5 @@
 """A member who proposed spending hears once that it was signed or declined."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """Confidentiality is an allow-list: outsiders see a field of a confidential matter only if it is listed as public."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field, fields, make_dataclass, replace
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """A decision is replaced only when someone says so."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Any decision that is in force on a matter can be replaced, and not only the last."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

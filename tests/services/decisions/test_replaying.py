@@ -1,7 +1,5 @@
 """What if, and past decisions under a draft: asked of a database, without changing it or telling a secret."""
 
-from __future__ import annotations
-
 import asyncio
 import io
 import re

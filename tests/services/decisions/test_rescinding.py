@@ -3,8 +3,6 @@
 The cluster has 12 members. Ordinary business needs 7 in favour, and spending needs 9.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

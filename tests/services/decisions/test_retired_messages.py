@@ -1,7 +1,5 @@
 """After the close, what was sent is drawn anew, so that it asks for nothing more; it says what it said."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice

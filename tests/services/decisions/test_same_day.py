@@ -1,7 +1,5 @@
 """A cluster's vote can close the same day, and closes five minutes after everyone has voted."""
 
-from __future__ import annotations
-
 import asyncio
 import io
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """Searching the decision log by words, amounts, references, outcomes and dates, without revealing anything."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 
 import pytest

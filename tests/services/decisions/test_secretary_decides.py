@@ -1,7 +1,5 @@
 """Terms can give the secretary the power to take an urgent decision."""
 
-from __future__ import annotations
-
 import json
 from copy import deepcopy
 

@@ -1,7 +1,5 @@
 """What terms may say otherwise of a vote: that it stands, is shown, closes early, and when a meeting may ratify it."""
 
-from __future__ import annotations
-
 import copy
 from datetime import timedelta
 

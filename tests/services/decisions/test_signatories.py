@@ -1,7 +1,5 @@
 """Who signs for public money is chosen by those whose office it is, and by nobody for a decision of their own."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A request to sign gives the budget and what would be left, and follows both until it is signed."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.briefs.corrections import CorrectingQuery, read_correcting

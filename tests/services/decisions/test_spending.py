@@ -1,7 +1,5 @@
 """Spending stays with a proposal and is counted once, in the budget, the financial log and on every card."""
 
-from __future__ import annotations
-
 import re
 from datetime import UTC, date, datetime, timedelta
 from functools import partial

@@ -3,8 +3,6 @@
 The cluster has 12 members, and spending needs 9 in favour and a signature.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """A vote between meetings doesn't close early while it is inquorate, or while someone can still join it."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """The main job from opening to ratification, on the cluster's own terms, on both databases."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.rules.facts.record import Choice, Ruling

@@ -1,7 +1,5 @@
 """A view of the past leaves out what happened later, and each act respects the time that voting opens or closes."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.rules.facts.record import Choice

@@ -1,7 +1,5 @@
 """A title can be corrected during and after a vote, without changing what was voted on."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.findings import Result

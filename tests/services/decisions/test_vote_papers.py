@@ -1,7 +1,5 @@
 """A vote's papers: who may have them, where they follow, and changing an open vote."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

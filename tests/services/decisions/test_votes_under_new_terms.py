@@ -1,7 +1,5 @@
 """New terms of reference take nobody's vote away on what was opened before them."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Explanations, minutes and corrections name the person who acted, who is not always the seat's own member."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Nobody signs for money on which they voted, or from whose vote they were kept."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 
 from bot.rules.facts.record import Ruling

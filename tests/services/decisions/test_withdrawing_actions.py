@@ -1,7 +1,5 @@
 """The Chair withdraws or corrects a chair's action, until a meeting has received it."""
 
-from __future__ import annotations
-
 import io
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Words on money after the first: it is taken back, ruled on, said again, or given a sum."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

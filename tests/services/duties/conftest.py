@@ -1,7 +1,5 @@
 """Fixtures for bodies with the other two shipped terms of reference."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.services.duties.owing import CCG, COUNCIL, FUNDS

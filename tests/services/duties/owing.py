@@ -1,7 +1,5 @@
 """Helpers that look up which duties are open at a given time."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime, timedelta
 
 from bot.services.duties.tasks import owed_by

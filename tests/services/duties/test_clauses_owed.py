@@ -3,8 +3,6 @@
 `ref` is the clause: C, CW: a cluster's terms and overview; P: the planning group's; M: the partnership group's.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
 

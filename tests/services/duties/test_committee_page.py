@@ -1,7 +1,5 @@
 """Each committee's row on Home and its page say what is wrong, as far as the reader may know."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.services.bodies.parents import NameParent, name_parent

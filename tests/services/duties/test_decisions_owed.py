@@ -1,7 +1,5 @@
 """What is owed around a decision: votes, answers, the signature and the ratification."""
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 
 from bot.rules.facts.record import Ruling

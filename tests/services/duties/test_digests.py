@@ -1,7 +1,5 @@
 """One digest a person and day, in the morning of a working day; what was not sent stands in the next one."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

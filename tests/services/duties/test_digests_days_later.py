@@ -1,7 +1,5 @@
 """What stands before its reader is drawn anew on a later day as on its own: only what is settled loses its button."""
 
-from __future__ import annotations
-
 import asyncio
 from types import SimpleNamespace
 

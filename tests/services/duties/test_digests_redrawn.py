@@ -1,7 +1,5 @@
 """A digest that was sent follows what is done: the line of a duty that is settled loses its button, and gets it again."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Each thing that time brings a body is tried again when it fails, and holds up none of the others."""
 
-from __future__ import annotations
-
 from dataclasses import fields, replace
 
 import pytest
@@ -23,7 +21,7 @@ async def test_whichever_step_fails_all_are_taken_and_the_body_is_looked_at_agai
 
     def everything(tx, query):
         """All is due that a look can find, whatever may be added to it."""
-        due = {"bool": True, "tuple[str, ...]": ("D000000001",)}
+        due = {bool: True, tuple[str, ...]: ("D000000001",)}
         seen = find_due_work(tx, query)
         return replace(seen, since=seen.at, **{one.name: due[one.type] for one in fields(Look) if one.type in due})
 

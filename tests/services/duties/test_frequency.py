@@ -1,7 +1,5 @@
 """Tasks and suggested dates under terms that count working days, weeks, named months or meetings a year."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from datetime import UTC, date, datetime
 

@@ -1,7 +1,5 @@
 """Home works out only what its reader can be shown, and shows the same as if it had worked out everything."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from functools import partial
 from unittest.mock import patch

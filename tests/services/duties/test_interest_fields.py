@@ -1,7 +1,5 @@
 """Every field of a registered interest survives each way of changing it."""
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from types import SimpleNamespace
 

@@ -1,7 +1,5 @@
 """A reminder that the terms list is sent on that day, but terms from before 0.8.0 send no more than they did."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date
 

@@ -1,7 +1,5 @@
 """The sweep looks at a body when time may bring it something or something was done in it, and at no other time."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """Every clause of the three bodies that obliges somebody by the day of a meeting."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime, timedelta
 
 from bot.services.alternates.stand_ins import NameStandIn, name_stand_in

@@ -1,7 +1,5 @@
 """Every message says in its metadata why it goes out, and says nothing there that only its reader may know."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 from bot.services.briefs.register import BriefQuery, brief

@@ -1,7 +1,5 @@
 """The owner of an overdue action is reminded on the first working day of each week."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from datetime import date
 

@@ -1,7 +1,5 @@
 """What a body and its people owe, tried from its record: there while it is open, gone once it is done."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime, timedelta
 
 from bot.services.agenda.adding_items import AgreeAgenda, agree_agenda

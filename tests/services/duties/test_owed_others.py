@@ -1,7 +1,5 @@
 """What is owed after a tie, on an agenda item, by those who were asked to act for some time, and after the minutes."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime, timedelta
 
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate

@@ -1,7 +1,5 @@
 """Reminders go up the ladder, each rung once: one digest a person and day, in the morning of a working day."""
 
-from __future__ import annotations
-
 import asyncio
 from copy import deepcopy
 from dataclasses import replace

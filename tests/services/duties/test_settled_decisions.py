@@ -1,7 +1,5 @@
 """A decision of which nothing is open any more is not looked at again, until something is done about it."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.jobs.periodic import sweep

@@ -1,7 +1,5 @@
 """Saying that a duty is done, and taking it back; and the lists of what is owed."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.services.checks.fields import FieldErrors

@@ -1,7 +1,5 @@
 """Where an organisation has one vote, nobody of it is reminded once that is cast, unless their answer still counts."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from datetime import timedelta
 

@@ -3,6 +3,7 @@
 import inspect
 import pkgutil
 import re
+from annotationlib import Format, get_annotations
 from importlib import import_module
 from types import CodeType
 
@@ -17,14 +18,10 @@ def duty_builders():
     for module_info in pkgutil.walk_packages(duties.__path__, f"{duties.__name__}."):
         module = import_module(module_info.name)
         for _, function in inspect.getmembers(module, inspect.isfunction):
-            hints = function.__annotations__
-            returns_duties = re.search(r"\bDuty\b", str(hints.get("return")))
-            if module is not tasks and returns_duties and "BodyThatDay" in map(_type_name, hints.values()):
+            hints = get_annotations(function, format=Format.STRING)
+            returns_duties = re.search(r"\bDuty\b", hints.get("return", ""))
+            if module is not tasks and returns_duties and "BodyThatDay" in hints.values():
                 yield function
-
-
-def _type_name(hint):
-    return getattr(hint, "__name__", hint)
 
 
 def _names_used(code):
@@ -73,4 +70,4 @@ def test_no_duty_that_a_person_marks_as_done_comes_from_a_skipped_source():
 
 def test_every_field_of_a_duty_can_be_set_with_its_own_type():
     expected = {name: Duty.__annotations__[name] for name in field_names(Duty) - {"on", "owners", "act"}}
-    assert {name: hint.__forward_arg__ for name, hint in DutyFields.__annotations__.items()} == expected
+    assert DutyFields.__annotations__ == expected

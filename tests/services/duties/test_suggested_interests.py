@@ -1,7 +1,5 @@
 """An interest in the register is suggested on the decisions that it may touch."""
 
-from __future__ import annotations
-
 from bot.services.alternates.nominations import (
     AnswerNomination,
     NominateAlternate,

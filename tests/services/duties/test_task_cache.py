@@ -1,7 +1,5 @@
 """Home keeps a committee's tasks between visits, and never shows one that is out of date."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 from unittest.mock import patch

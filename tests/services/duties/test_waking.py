@@ -1,7 +1,5 @@
 """The last reminder of a vote lets people sleep, unless the vote would be over by then."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """After years of record the same is owed, and asking for it takes no more than it did."""
 
-from __future__ import annotations
-
 from collections import Counter
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """A list of people or a file of committees seats someone who isn't in Slack by their name and email address."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

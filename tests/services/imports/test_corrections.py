@@ -1,7 +1,5 @@
 """A workbook that is sent again corrects the records that it matches, and keeps the others."""
 
-from __future__ import annotations
-
 import io
 import json
 from dataclasses import replace

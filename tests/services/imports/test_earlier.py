@@ -1,7 +1,5 @@
 """Importing the records that a body kept before it used Quorate: they are stored as written and never recounted."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 from datetime import date, timedelta

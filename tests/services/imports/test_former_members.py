@@ -1,7 +1,5 @@
 """No one gets a role from a committee file that says they have left or only deputise, and what was not used is named."""
 
-from __future__ import annotations
-
 import io
 
 import pytest

@@ -1,7 +1,5 @@
 """The health committees' lists have shortened titles, vacancies, shared professions and people with two roles."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.imports.tables import read_rows

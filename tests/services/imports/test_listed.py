@@ -1,7 +1,5 @@
 """A pasted list is shown as it was understood; it is kept once nothing of it is in doubt, and somebody has said so."""
 
-from __future__ import annotations
-
 from bot.services.checks.fields import FieldErrors
 from bot.services.setup.drafts import DraftSaved
 from bot.services.setup.member_lists import ListQuery, listed

@@ -1,7 +1,5 @@
 """A row that is marked as confidential after it was imported loses its record at the next import."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.imports.earlier import lines_in

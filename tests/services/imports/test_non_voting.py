@@ -1,7 +1,5 @@
 """Someone whom a list shows as attending without a vote gets no voting role from a committee file."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.imports.files import text_of

@@ -1,7 +1,5 @@
 """Everyone in a list gets one place, found by title or organisation, and keeps it when the roles change."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.briefs.setup import DraftQuery, draft_brief

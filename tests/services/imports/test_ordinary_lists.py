@@ -1,7 +1,5 @@
 """The lists that schools, councils, charities and companies really keep need ticks and one more question at most."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 

@@ -1,7 +1,5 @@
 """In the planning group and the partnership, a list of members supplies the titles and organisations."""
 
-from __future__ import annotations
-
 import csv
 import io
 

@@ -1,7 +1,5 @@
 """A row that only resembles an earlier record is presumed to be new, unless it may well correct that record."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.imports.earlier import lines_in

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import pytest
 
 from bot.services.imports.member_lists import read_roster

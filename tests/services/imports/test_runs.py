@@ -1,7 +1,5 @@
 """Names that are run together, as at the top of minutes, are each offered once with their own office."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.text import words

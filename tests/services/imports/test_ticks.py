@@ -1,7 +1,5 @@
 """At set-up, only a tick gives a vote, and everyone whom a list names is offered."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.terms.reading import read_terms

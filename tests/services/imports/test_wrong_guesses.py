@@ -1,7 +1,5 @@
 """A list that is read wrongly adds no seat without a tick, and its preview shows what was missed."""
 
-from __future__ import annotations
-
 from itertools import product
 
 import pytest

@@ -1,7 +1,5 @@
 """Answer the question that a reviewer was sent about two matters."""
 
-from __future__ import annotations
-
 from bot.services.decisions.opening import AnswerMatterQuestion, MatterQuestionAnswered, answer_matter_question
 
 

@@ -1,7 +1,5 @@
 """The same short answer to two planning applications makes two decisions."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.services.write_up_world import enter_motion, start_write_up

@@ -1,7 +1,5 @@
 """Two items with one title are two matters until someone says otherwise, and they are asked before any result."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A reviewer has one request for an agenda item and its motion, and no motion passes on its item's review."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.message_loading import load_message_data

@@ -1,7 +1,5 @@
 """A heading that comes up at every meeting is not old business, but a motion under it may be."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

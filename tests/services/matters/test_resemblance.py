@@ -1,7 +1,5 @@
 """Which titles and texts read like the same business. Each pair is compared in both directions."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.terms.titles import Title

@@ -1,7 +1,5 @@
 """How the question about two matters, and the Chair's review of its answer, name them."""
 
-from __future__ import annotations
-
 from bot.services.participants.meeting_facts import ItemQuery
 from bot.text import words
 from bot.views.messages import render

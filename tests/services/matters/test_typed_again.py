@@ -1,7 +1,5 @@
 """Business that is typed again in other words is linked to its matter, or the Chair is asked."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

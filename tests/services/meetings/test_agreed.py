@@ -1,7 +1,5 @@
 """Where the terms have no consensus, "Agreed" counts as everyone entitled voting in favour."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

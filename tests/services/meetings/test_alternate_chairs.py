@@ -1,7 +1,5 @@
 """PMG 1.1 has two alternate Chairs. The Chair's business goes to the one who presides."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

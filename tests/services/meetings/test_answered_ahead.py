@@ -1,7 +1,5 @@
 """A meeting has one attendance list and one answer on a ratification, whichever screen is used first."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A meeting that is entered after a backdated change of members has the members of its own day."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

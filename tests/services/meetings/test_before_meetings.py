@@ -1,7 +1,5 @@
 """Before a meeting members say whether they have anything to declare; who sends apologies is asked what else they do."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

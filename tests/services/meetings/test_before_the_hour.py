@@ -1,7 +1,5 @@
 """A meeting gathers a little before the hour in its notice, and decides nothing until then."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

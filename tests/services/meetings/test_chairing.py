@@ -1,7 +1,5 @@
 """Who presides at a meeting, who may hand the chair over, and what goes with it: beginning, ties, ratification."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A local time that somebody enters in a night of clock changes: refused at the field, or asked which is meant."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 import pytest

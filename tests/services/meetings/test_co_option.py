@@ -1,7 +1,5 @@
 """Someone who is co-opted to a vacancy sits and votes from that item, live or in a write-up."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from datetime import timedelta
 

@@ -4,8 +4,6 @@ An instruction on an item comes before a general one. A proxy that an officer lo
 what they enter applies until the member next answers.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice

@@ -1,7 +1,5 @@
 """Who can be the second person, what they and everyone else are told, and what happens if they never answer."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

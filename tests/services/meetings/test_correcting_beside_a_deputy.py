@@ -1,7 +1,5 @@
 """Correcting attendance keeps both a member and the deputy who voted instead of them on one item."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

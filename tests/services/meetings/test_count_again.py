@@ -1,7 +1,5 @@
 """A show of hands can be checked and entered again until its vote is closed."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.services.console.commands import record_hands

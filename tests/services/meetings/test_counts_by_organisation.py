@@ -1,7 +1,5 @@
 """Where organisations vote, numbers count people, and the record gives only figures for organisations."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.engine.decide import has_head_count, judge_count

@@ -1,7 +1,5 @@
 """Dates are proposed to whoever may call meetings, in the rhythm of the terms, after the last meeting that is known."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime
 
 from bot.services.meetings.calling import CallMeeting, DatesQuery, call_meeting, dates_of

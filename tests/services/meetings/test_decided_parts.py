@@ -1,7 +1,5 @@
 """What a motion under a heading does to its parts, and what people are told of those that move on."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential

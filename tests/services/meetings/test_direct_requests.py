@@ -1,7 +1,5 @@
 """A vote at a meeting reaches each voter directly, and once."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Ruling

@@ -1,7 +1,5 @@
 """PMG 4.3: what is not agreed a second time follows the dispute procedure, and only a vote after that settles it."""
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 
 import pytest

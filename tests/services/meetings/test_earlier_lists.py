@@ -1,7 +1,5 @@
 """No service decides an item that a write-up reaches out of turn, until someone says who was there for it."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Before a meeting decides, everybody who has a say in it is heard: those who are there, and proxies against."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

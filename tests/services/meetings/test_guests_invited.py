@@ -1,7 +1,5 @@
 """Guests for a whole meeting: told, let in to the agenda, without a vote; and named from elsewhere, for the minutes."""
 
-from __future__ import annotations
-
 from bot.services.agenda.guests import Invite, invite
 from bot.services.bodies.profiles import RememberPerson, remember_person
 from bot.services.checks.fields import FieldErrors

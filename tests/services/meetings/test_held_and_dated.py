@@ -1,7 +1,5 @@
 """Which meetings count as held, which one is opened to be run, and the dates that a write-up gives."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime, timedelta
 
 import pytest

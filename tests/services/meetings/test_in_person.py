@@ -1,7 +1,5 @@
 """What members are told when the quorum needs someone in person, or a group."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """PMG 5.2: if a member lacks authority, "the item shall be deferred to the next meeting and approvals sought"."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

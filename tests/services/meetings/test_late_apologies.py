@@ -1,7 +1,5 @@
 """The member and the officers are notified once that apologies leave no quorum, however and whenever they come."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A correction can say that someone came, but left after the opening items and before any business."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

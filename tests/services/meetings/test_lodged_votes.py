@@ -3,8 +3,6 @@
 Spending needs 9 of the 12 (clause 3.2.4), so with eight hands the dentist's vote decides.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

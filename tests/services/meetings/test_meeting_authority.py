@@ -1,7 +1,5 @@
 """Who may do what at a meeting, and when: every cell of the table."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.findings import Refusal

@@ -1,7 +1,5 @@
 """Notice says when a meeting is held and, for some, what it decides; both hold once it has been given."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """At a meeting: alternates who were named before it, a matter that is not agreed twice, and terms that set no agenda."""
 
-from __future__ import annotations
-
 from bot.services.agenda.adding_items import AgreeAgenda, agree_agenda
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate

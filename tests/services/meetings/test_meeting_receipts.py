@@ -1,7 +1,5 @@
 """A live meeting holds its receipts, its requests and its spending until it is closed, or for two hours."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """At a meeting: who is there, the quorum, decisions under their items, the close, minutes and actions."""
 
-from __future__ import annotations
-
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.chairing import Preside, preside
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item

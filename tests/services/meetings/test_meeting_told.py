@@ -1,7 +1,5 @@
 """What a card, a result and minutes say of decisions at a meeting is what happened in the room."""
 
-from __future__ import annotations
-
 import re
 
 from bot.rules.facts.record import Choice

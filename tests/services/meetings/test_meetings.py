@@ -1,7 +1,5 @@
 """Meetings: called with notice, stood down by agreement, and begun on their day."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.checks.fields import FieldErrors

@@ -1,7 +1,5 @@
 """A member and her deputy both attend. The deputy counts, and reads what is confidential, only under a ruling."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 

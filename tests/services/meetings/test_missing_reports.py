@@ -1,7 +1,5 @@
 """PMG 4.1: the group meets after each monthly report of the Pooled Fund Manager; none since the last meeting is said."""
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 
 from bot.services.duties.marking_done import SayDutyDone, say_duty_done

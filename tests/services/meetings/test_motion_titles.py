@@ -1,7 +1,5 @@
 """A motion with no title of its own is shown by its wording, while the record and exports keep its item's name."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.documents.model.kept import said_in

@@ -1,7 +1,5 @@
 """A called meeting is moved to another day: notice is counted anew, everybody is told, and what was agreed goes along."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 
 import pytest

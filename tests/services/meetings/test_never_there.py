@@ -1,7 +1,5 @@
 """Correcting someone who was marked present by mistake."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

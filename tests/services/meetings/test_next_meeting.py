@@ -1,7 +1,5 @@
 """A result that waits for ratification always names the meeting that comes next."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.services.briefs.meeting_lists import MeetingsQuery, meetings_meant

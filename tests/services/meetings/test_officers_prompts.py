@@ -1,7 +1,5 @@
 """What officers are told before and after a meeting: the quorum, proxy votes and the decisions to ratify."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Each person has one line of attendance, including the secretary and a deputy who attends in their own right."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -3,8 +3,6 @@
 In the cluster, a proxy against prevents a consensus, and spending then needs 9 of the 12 members (clause 3.2.4).
 """
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """When a past meeting's motion goes into its item's notes, because a later decision replaced it."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 from functools import partial

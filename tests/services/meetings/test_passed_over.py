@@ -1,7 +1,5 @@
 """A meeting that was closed without coming to a ratification has not ratified; the next one is asked."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A meeting that was not called in Quorate can be entered afterwards, and a second person confirms what it did."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """No proxy vote vanishes: its member is told if its item is renamed or removed, or if it was not used."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A proxy vote on a heading applies to its parts. Spending needs 9 of the cluster's 12 members (clause 3.2.4)."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """When the holder of a proxy sends apologies, both members are told what that means."""
 
-from __future__ import annotations
-
 import json
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """At a meeting, a free proxy is offered, awaited and cast only while its holder is present."""
 
-from __future__ import annotations
-
 import json
 from datetime import timedelta
 

@@ -4,8 +4,6 @@ In the cluster, a proxy is a vote but no presence (clause 3.2.2, reading 4), a m
 prevents a consensus. An ordinary motion needs 7 of the 12 members, and spending needs 9 (clause 3.2.4).
 """
 
-from __future__ import annotations
-
 import json
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """A show of hands on a ratification is counted by the rules, with proxies, and can be disputed."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice, MeetingVote

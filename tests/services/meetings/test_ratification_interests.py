@@ -1,7 +1,5 @@
 """What members declare for a meeting that is asked to ratify weighs there as on any other matter."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Ruling

@@ -1,7 +1,5 @@
 """A ratification counts proxies, deputies and rulings as any other vote at the meeting does (3.2.2, 3.2.4, 3.2.7)."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """Ratification around a meeting that is not run in Quorate: the notice, the prompts and "Record outcome"."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -3,8 +3,6 @@
 The cluster's quorum is six of twelve, including the Lead or a nominated deputy (clauses 2.1 and 3.1.1).
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Before a meeting, officers hear of a vacancy that ends its quorum, and members of spending on their profession."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

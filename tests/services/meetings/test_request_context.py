@@ -1,7 +1,5 @@
 """A request to confirm a result says which item it is about, and whether it is over budget."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 import pytest

@@ -1,7 +1,5 @@
 """A referred motion returns under a reworded item, with a compromise for a smaller sum."""
 
-from __future__ import annotations
-
 from bot.rules.facts.record import Choice
 from bot.services.console.steps import Stage, find_step
 from bot.services.meetings.chairing import Begin, begin

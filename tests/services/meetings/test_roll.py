@@ -1,7 +1,5 @@
 """Every count at a meeting uses one roll: the item's quorum, consensus, the hand-over and the closing check."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

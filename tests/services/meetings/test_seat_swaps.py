@@ -1,7 +1,5 @@
 """Making room for a deputy under a ruling is not an arrival or a departure, and the deputy gets her own receipt."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

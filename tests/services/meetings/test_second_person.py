@@ -1,7 +1,5 @@
 """One rule says what needs a second person, whether a meeting is run live or written up later."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """The secretary records that the Chair closed a vote or the meeting, unless that needs a second person."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A meeting is called at short notice only with enough consent, which members can withdraw until it starts."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from datetime import UTC, datetime
 

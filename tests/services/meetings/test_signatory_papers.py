@@ -1,7 +1,5 @@
 """The signatory of a motion gets the papers of its agenda item."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential

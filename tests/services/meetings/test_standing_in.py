@@ -1,7 +1,5 @@
 """The Lead names another member to take the chair: told, counted once, one vote, and enough for a quorum."""
 
-from __future__ import annotations
-
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.meetings.chairing import Begin, Preside, begin, preside
 from bot.views.meetings.pages import agenda

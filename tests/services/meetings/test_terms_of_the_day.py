@@ -1,7 +1,5 @@
 """A meeting is judged and shown by the terms of its own day, and by who held its seats then."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from datetime import timedelta
 

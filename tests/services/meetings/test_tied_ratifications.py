@@ -1,7 +1,5 @@
 """Eight members are tied on a ratification. The Lead has a casting vote, and the GP is the Vice Chair."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """A result that rests on one person's word has no effect until a second person confirms it."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

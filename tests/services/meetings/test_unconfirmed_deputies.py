@@ -3,8 +3,6 @@
 The cluster has 12 members. Its quorum is 6, and a vote on spending needs 9 in favour (3.2.2, 3.2.4).
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

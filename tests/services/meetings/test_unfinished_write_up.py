@@ -1,7 +1,5 @@
 """A write-up that is left open is not the current meeting."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A show of hands can be recorded as three numbers, and no vote is then stored or shown in anyone's name."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling, UnnamedCount

@@ -1,7 +1,5 @@
 """A rule that motions are seconded does not require the names to be minuted."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A motion whose cost was not stated is carried, but authorises nothing until a correction gives the cost."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """The venue or joining link changes by itself: everyone invited is told, and the notice stands."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """What the minutes, the closing form and the receipts say about a result that depends on an unconfirmed deputy."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

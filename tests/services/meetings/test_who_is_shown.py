@@ -1,7 +1,5 @@
 """Screens and minutes describe each person by what is on record about them."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

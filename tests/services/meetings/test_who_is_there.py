@@ -1,7 +1,5 @@
 """Who is there at a meeting: members, those who act for them, and what that makes of the quorum."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice

@@ -1,7 +1,5 @@
 """A meeting, live or written up, posts one summary, and one receipt for each person."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Entering a meeting afterwards: the time limits, the proxies that count and the notes."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Play a random meeting, and keep a separate record of what happened for the documents to be checked against."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from datetime import timedelta
 from random import Random

@@ -1,7 +1,5 @@
 """A meeting with an open item and two confidential ones, whose minutes are sent and approved as the handlers do it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from bot.documents.model.kept import said_in

@@ -1,7 +1,5 @@
 """PMG 4.4: those who are there neither make nor record commitments on behalf of a partner that is not."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.meetings.apologies import ShareView, share_view

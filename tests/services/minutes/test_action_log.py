@@ -1,7 +1,5 @@
 """The secretary keeps the action log. Drafts follow her corrections, and approved minutes don't."""
 
-from __future__ import annotations
-
 import io
 from datetime import UTC, datetime, timedelta
 

@@ -1,7 +1,5 @@
 """Approved minutes read the same wherever they go, after a budget has moved and an action has become late."""
 
-from __future__ import annotations
-
 import asyncio
 import io
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Minutes say what the meeting did, and list once what awaits a second person."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """The minutes of an interest that came from an earlier meeting with a deferred item."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.documents.model.kept import said_in

@@ -1,7 +1,5 @@
 """The minutes word an action for everyone, a deferral, a chair's action and an overspend as a clerk would."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.documents.model.kept import said_in

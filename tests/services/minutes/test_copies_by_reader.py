@@ -1,7 +1,5 @@
 """Which parts of the minutes, and which names, each kind of reader gets."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

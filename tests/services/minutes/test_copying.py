@@ -1,7 +1,5 @@
 """Minutes are copied to those whom the terms name, inside Slack or not, by a day; and released once approved."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.briefs.meeting_lists import MeetingsQuery, list_minutes_to_copy, named_meeting

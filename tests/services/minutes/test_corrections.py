@@ -1,7 +1,5 @@
 """A correction of draft minutes is answered: put right, or left as it is with a reason; and the member hears of it."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.documents.model import Book

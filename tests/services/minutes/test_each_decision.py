@@ -1,7 +1,5 @@
 """Minutes tell of each decision what made it valid, whoever left after it, and by whose casting vote it was carried."""
 
-from __future__ import annotations
-
 from bot.rules.facts.record import Choice
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from bot.services.meetings.running import CloseMeeting, close_meeting

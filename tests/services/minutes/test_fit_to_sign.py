@@ -1,7 +1,5 @@
 """The corrections that approved minutes list, and what a corrected draft says about an interest."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.documents.model import Heading, Para

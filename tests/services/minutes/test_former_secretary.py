@@ -1,7 +1,5 @@
 """An office ends: what somebody was sent for its sake has no buttons any more, and opens nothing for them."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.briefs.meeting import meeting_brief

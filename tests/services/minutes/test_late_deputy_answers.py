@@ -1,7 +1,5 @@
 """A member answers about their deputy after the draft minutes have been sent."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.handlers.core.meeting_answers import answer_sending_and_store, use_own_and_store

@@ -1,7 +1,5 @@
 """A meeting's messages follow what happens to a motion afterwards, while its approved minutes keep their text."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from functools import partial
 

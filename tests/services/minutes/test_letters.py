@@ -1,7 +1,5 @@
 """Minutes go by e-mail to those whom the terms name: one letter each, recorded once the mail server has taken it."""
 
-from __future__ import annotations
-
 import asyncio
 from dataclasses import replace
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """Long notes reach every form of the minutes whole, and drafts of notes are neither lost nor left behind."""
 
-from __future__ import annotations
-
 import io
 import json
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The minutes say when an item was deferred because interests left it without a quorum."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

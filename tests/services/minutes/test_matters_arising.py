@@ -1,7 +1,5 @@
 """The open actions that Run meeting shows under the minutes of the last meeting."""
 
-from __future__ import annotations
-
 from bot.services.meetings.running import TakeItem, take_item
 from tests.services.minutes.stored_world import begin_next_meeting, hold_meeting, send
 from tests.support.services.meeting_world import LEAD

@@ -1,7 +1,5 @@
 """Minutes give only the times that someone entered or that were observed. The meeting is called for 2pm."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """What only minutes tell: who came late or left early, and what is still to do."""
 
-from __future__ import annotations
-
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.minutes.actions import AddAction, FinishAction, add_action, finish_action
 from storage.facts import ItemState, PresenceState

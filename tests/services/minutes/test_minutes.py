@@ -1,7 +1,5 @@
 """What a meeting leaves: its minutes, approved at the next one, and who is to do what."""
 
-from __future__ import annotations
-
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.action_log import ActionsQuery
 from bot.services.minutes.actions import AddAction, FinishAction, add_action, finish_action

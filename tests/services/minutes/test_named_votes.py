@@ -1,7 +1,5 @@
 """The committee's own minutes name who voted each way in a divided show of hands."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """The minutes give the next meeting's venue. Only members are told how to join it online."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.checks.visibility import Readers

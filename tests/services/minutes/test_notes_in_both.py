@@ -1,7 +1,5 @@
 """Notes of minutes in two languages: each reader has their own, and a note that changes loses its old translation."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.agenda.items import note_outcome

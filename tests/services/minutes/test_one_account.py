@@ -1,7 +1,5 @@
 """Minutes, notes, notices, registers, the financial log and Slack agree with each other and with what happened."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """The agenda, the summary, the item, the financial log and the registers give a decision the same status."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """Minutes follow the order in which items were taken. The agenda has Budget, Roads and Parks as items 3 to 5."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

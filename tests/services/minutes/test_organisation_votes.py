@@ -1,7 +1,5 @@
 """Minutes say when their figures count organisations rather than people."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

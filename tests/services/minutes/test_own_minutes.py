@@ -1,7 +1,5 @@
 """A secretary's own file of minutes: who gets it, what goes with it, and how it stays in the record."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 import sqlite3

@@ -1,7 +1,5 @@
 """Lists and tables that are pasted into notes reach every format, are stored, and can be erased."""
 
-from __future__ import annotations
-
 import base64
 import io
 import json

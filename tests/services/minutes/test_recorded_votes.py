@@ -1,7 +1,5 @@
 """A recorded vote names its voters to everyone who may read the item. Any other vote does not."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

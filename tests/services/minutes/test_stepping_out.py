@@ -1,7 +1,5 @@
 """Someone who leaves during the first item of business and comes back was there from the start."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """What is approved is the draft that members were sent, and it reads the same from then on."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Minutes that were approved before drafts were stored are fixed once, from an issued copy or from the record."""
 
-from __future__ import annotations
-
 import asyncio
 from dataclasses import replace
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """The minutes say who was in the chair for each item, however the chair changed hands."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """The explanation in Slack and the minutes both name the partner that kept a motion from being carried."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice

@@ -1,7 +1,5 @@
 """The summary and receipts give a motion's whole wording, or its reference and item number."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.parsing.text import MotionTitle

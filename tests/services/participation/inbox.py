@@ -1,7 +1,5 @@
 """Read the messages about interests as their recipients see them."""
 
-from __future__ import annotations
-
 from bot.message_loading import load_message_data
 from bot.text import words
 from bot.views.messages import render

@@ -1,7 +1,5 @@
 """A member is told when the person who covers for them will be away too."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice

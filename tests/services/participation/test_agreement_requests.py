@@ -1,7 +1,5 @@
 """Requests to agree an agenda or a cancellation follow a change of role."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.meetings.rescheduling import StandDown, stand_down

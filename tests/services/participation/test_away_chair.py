@@ -1,7 +1,5 @@
 """Requests to a Chair who is away reach the next in order, or their sender is told that they must wait."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.alternates.applied_mandates import BeginMandates

@@ -1,7 +1,5 @@
 """A named deputy is called from the facts. `tests/cover_routes` tries each route and order; these are the other cases."""
 
-from __future__ import annotations
-
 import re
 from datetime import UTC, datetime, timedelta
 from types import SimpleNamespace

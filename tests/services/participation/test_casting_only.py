@@ -1,7 +1,5 @@
 """A Chair who votes only to break a tie is told so, and is not listed among the hands."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.findings import Refusal

@@ -1,7 +1,5 @@
 """When roles change, open requests go to those who can now answer, and leave those who can't."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.bodies.appointments import Appoint

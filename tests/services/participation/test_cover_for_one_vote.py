@@ -1,7 +1,5 @@
 """Cover for one vote ends when the member is back or the deputy is removed. What was cast stands."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """An interest that was declared in error is withdrawn only when whoever rules on it agrees."""
 
-from __future__ import annotations
-
 import copy
 from datetime import timedelta
 

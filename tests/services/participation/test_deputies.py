@@ -1,7 +1,5 @@
 """Naming a deputy and being away are two acts: who votes in each situation, and who is told."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Where the terms limit how many deputies act at once, no vote is accepted and then dropped without a word."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

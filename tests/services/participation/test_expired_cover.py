@@ -1,7 +1,5 @@
 """Cover whose period or meeting is over can't be changed, and its messages stop offering to."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 
 import pytest

@@ -4,8 +4,6 @@ The cluster has 12 members. Spending needs three quarters of those in post: 9 of
 needs more than half: 7 of 12, and 6 of 11. The vote opens on 24 November.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

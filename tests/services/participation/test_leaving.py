@@ -1,7 +1,5 @@
 """Cover ends when the person who gave or held it leaves, by any route. Votes that were cast stand."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """A member who becomes Chair during a vote has one vote, which can meet a quorum that needs the Chair."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling

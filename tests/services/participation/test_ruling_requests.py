@@ -1,7 +1,5 @@
 """A ruling that is needed is always with someone who can give it, and with no one else."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """An absence counts whoever records it, and whether or not it has cover, a last day or a meeting to miss."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate

@@ -1,7 +1,5 @@
 """I'm back is offered in the same places whether or not a deputy covers the absence that an officer recorded."""
 
-from __future__ import annotations
-
 from bot.services.meetings.absences import EndUncoveredAbsence, end_uncovered_absence
 from bot.text import words
 from bot.views.messages import render

@@ -1,7 +1,5 @@
 """Where the terms let a deputy attend but not vote, no one is asked for a vote that would not be counted."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.alternates.nominations import NominateAlternate, nominate_alternate

@@ -1,7 +1,5 @@
 """Apologies belong to the person who sent them, and a corrected tick is not attendance."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.agenda.declarations import silent_seats

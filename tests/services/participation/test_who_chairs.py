@@ -1,7 +1,5 @@
 """The order of the chair, and the ratification prompts that follow it."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

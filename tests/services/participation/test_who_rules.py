@@ -4,8 +4,6 @@ The routes differ only where they must. No one can leave a vote between meetings
 before its meeting starts, so only the other routes have a Chair who is away, or a deputy who is not in the room.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Ruling

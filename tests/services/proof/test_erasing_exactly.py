@@ -1,7 +1,5 @@
 """An erasure changes what its preview showed and nothing else, and what it removes does not return."""
 
-from __future__ import annotations
-
 import json
 import sqlite3
 from contextlib import closing

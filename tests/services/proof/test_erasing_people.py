@@ -1,7 +1,5 @@
 """Erasing a person removes what was recorded about them, and nothing that was recorded about anyone else."""
 
-from __future__ import annotations
-
 import zipfile
 
 import pytest

@@ -1,7 +1,5 @@
 """`quorate verify` compares rows with the log: an edit cannot be hidden, and an honest database never fails."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -3,8 +3,6 @@
 These tests read the types from the source. `tests/support/services/logged.py` checks each event that a service test logs.
 """
 
-from __future__ import annotations
-
 from itertools import chain
 
 import pytest

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import json
 
 from bot.services.briefs.meeting import meeting_brief

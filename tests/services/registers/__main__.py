@@ -1,7 +1,5 @@
 """Regenerate the expected text of the documents. Review the diff before you commit it."""
 
-from __future__ import annotations
-
 import asyncio
 import tempfile
 from pathlib import Path

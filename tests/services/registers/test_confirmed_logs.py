@@ -1,7 +1,5 @@
 """A meeting's confirmed financial log keeps its figures, and a replaced decision stays in the log at £0."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json

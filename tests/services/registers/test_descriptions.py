@@ -1,7 +1,5 @@
 """A sheet's description explains the cells that an auditor could misread."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.registers.financial_log import FinancialLog, MeetingLog

@@ -1,7 +1,5 @@
 """What a reader may not know is in no part of a file, hidden or seen: it was never in the tree."""
 
-from __future__ import annotations
-
 import io
 import re
 import zipfile

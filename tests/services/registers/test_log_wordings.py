@@ -1,7 +1,5 @@
 """Wherever people read a log, it says what was decided. The values that programs read stay as they are."""
 
-from __future__ import annotations
-
 import io
 
 import pytest

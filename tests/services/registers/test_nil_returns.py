@@ -1,7 +1,5 @@
 """A meeting that need not confirm its financial log has no nil return while spending awaits a second person."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """An interest is published only after its member has had notice, and never while they withhold its details."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Registers read thousands of decisions as quickly as a few, and say of each what its own page would say."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """What every register, log, notice and report says, word for word in both languages, as a person reads it."""
 
-from __future__ import annotations
-
 import io
 
 import openpyxl

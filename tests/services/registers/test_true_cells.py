@@ -1,7 +1,5 @@
 """Registers and requests for a ruling claim no role, vote or duty that someone lacks."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Ruling

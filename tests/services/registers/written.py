@@ -1,7 +1,5 @@
 """Render documents as plain text for readable diffs. `python -m tests.services.registers` saves the text."""
 
-from __future__ import annotations
-
 import re
 from datetime import date
 from pathlib import Path

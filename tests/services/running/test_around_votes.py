@@ -1,7 +1,5 @@
 """Discussion before a vote, new words during it, and what another body says instead of it or after it."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.findings import Result, Waiting

@@ -1,7 +1,5 @@
 """A type's conditions for starting also hold when a decision comes to be of that type by another route."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

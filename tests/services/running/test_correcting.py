@@ -1,7 +1,5 @@
 """A mistake in an open decision is put right before anybody has voted: withdrawn and opened again, both or neither."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.rules.facts.record import Channel, Choice

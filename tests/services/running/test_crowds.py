@@ -1,7 +1,5 @@
 """A body of very many members: they are told together, in the channel, and everybody still votes in person."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """When a loss is accepted, open votes are withdrawn, and people get time to give lost answers again."""
 
-from __future__ import annotations
-
 import io
 from datetime import UTC, datetime, timedelta
 

@@ -1,7 +1,5 @@
 """No file, calendar or waiting message leaves a committee that is on hold after a restore."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A smaller quorum is enough once a meeting has had its own, and at the next one after a meeting that had none."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """A vote between meetings that misses its quorum stays open for longer, or is held again, by itself."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

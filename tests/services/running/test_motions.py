@@ -1,7 +1,5 @@
 """What terms ask before a matter is put: seconders, notice, the kind of meeting, and what became of it before."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

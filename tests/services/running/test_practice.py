@@ -1,7 +1,5 @@
 """A practice vote lets everybody try the buttons, says what it would be worth, and leaves nothing behind."""
 
-from __future__ import annotations
-
 import asyncio
 from datetime import timedelta
 

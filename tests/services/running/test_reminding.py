@@ -1,7 +1,5 @@
 """Whoever runs a decision has those reminded who have not answered, at once."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 
 from bot.rules.facts.record import Choice

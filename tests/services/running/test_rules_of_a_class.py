@@ -1,7 +1,5 @@
 """What holds of one class of decisions alone: who votes on it, and that agreement is sought first."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.findings import Refusal

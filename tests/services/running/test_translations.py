@@ -1,7 +1,5 @@
 """A proposal in two languages: each reader has their own, both are frozen, and one language is hashed as ever."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.rules.terms.titles import elsewhere_of

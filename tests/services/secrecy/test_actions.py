@@ -1,7 +1,5 @@
 """An action under a confidential item is known only to its owner and to those who may read the item."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 import pytest

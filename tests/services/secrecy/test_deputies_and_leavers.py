@@ -1,7 +1,5 @@
 """A deputy reads only the confidential business that they cover, and someone who leaves stops reading it."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A deputy at a typed email address has no part in confidential business until another officer confirms it."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

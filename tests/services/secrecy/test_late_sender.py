@@ -1,7 +1,5 @@
 """A sender that stalls past its lease leaves no words in Slack that another has since removed."""
 
-from __future__ import annotations
-
 import asyncio
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Marking an item hides what followed from it, as if it had been marked first. Opening it opens none of that."""
 
-from __future__ import annotations
-
 from datetime import date
 
 import pytest

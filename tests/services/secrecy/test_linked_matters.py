@@ -1,7 +1,5 @@
 """A member who must withdraw from a matter reads none of its confidential occasions, earlier or later."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Ruling

@@ -1,7 +1,5 @@
 """A motion that is made confidential leaves every message that the channel already has."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.delivery import outbox

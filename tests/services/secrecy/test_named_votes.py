@@ -1,7 +1,5 @@
 """How each member voted on a confidential decision is shown only to those who may read it."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice

@@ -1,7 +1,5 @@
 """Nothing confidential can be worked out: with other secrets, everything that an outsider gets is the same."""
 
-from __future__ import annotations
-
 import difflib
 from itertools import count
 

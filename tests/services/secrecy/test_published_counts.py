@@ -1,7 +1,5 @@
 """A notice for outsiders gives the totals of a count without names, and no one's vote."""
 
-from __future__ import annotations
-
 from bot.services.briefs.documents import Document, DocumentQuery, document
 from bot.services.checks.visibility import Readers
 from bot.text import words

@@ -1,7 +1,5 @@
 """A report to a parent committee is hidden there once a decision that it cites is made confidential."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

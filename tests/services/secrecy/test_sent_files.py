@@ -1,7 +1,5 @@
 """Which of the files in Slack a marking recalls, and what Slack is told of a confidential notice."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential

@@ -1,7 +1,5 @@
 """The text that a secretary sends by hand says no more than the email would."""
 
-from __future__ import annotations
-
 from bot.handlers import VERBS
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.core.interactions import Interaction

@@ -1,7 +1,5 @@
 """A total counts what its reader may read, and says what it leaves out."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling

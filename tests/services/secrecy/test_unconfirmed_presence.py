@@ -1,7 +1,5 @@
 """A deputy whose address is not confirmed does not count as present for confidential business. The quorum is 6."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Withdrawing a confidential vote gives it no new readers."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision

@@ -1,7 +1,5 @@
 """What an organisation must still agree to is owed by its member, who is reminded, until the approval is there."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.services.duties.marking_done import SayDutyDone, TakeBackDuty, say_duty_done, take_back_duty

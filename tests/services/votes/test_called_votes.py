@@ -1,7 +1,5 @@
 """Spending that the plan has agreed (cluster 3.2.3) goes to ratification, unless a member calls a vote (3.2.4)."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A request that is sent before its card is rendered again once the card is posted."""
 
-from __future__ import annotations
-
 
 async def test_posting_a_card_marks_the_requests_that_were_sent_first(either):
     world, store = either, either.store

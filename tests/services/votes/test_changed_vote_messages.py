@@ -1,7 +1,5 @@
 """A changed vote skips needless work on its messages, without leaving any of them out of date."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.delivery import outbox

@@ -1,7 +1,5 @@
 """Who may comment on a vote, and who may read the comment. In the cluster, clause 3.2.7 governs interests."""
 
-from __future__ import annotations
-
 from bot.rules.facts.record import Ruling
 from bot.services.decisions.confidentiality import Disclose, disclose
 from bot.services.votes.statements import AddComment, Commented, add_comment

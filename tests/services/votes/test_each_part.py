@@ -1,7 +1,5 @@
 """Lists of cases, a row for each: who had a part in a decision, whom a ruling keeps from signing it, who is told."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

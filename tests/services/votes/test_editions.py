@@ -1,7 +1,5 @@
 """A decision is counted by the rules of the day on which it opened, however they were put right since."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 
 import pytest

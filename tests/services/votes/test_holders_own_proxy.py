@@ -1,7 +1,5 @@
 """A member who holds a proxy can give their own (clause 3.2.2), but never passes on the one that they hold."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.findings import Refusal

@@ -3,8 +3,6 @@
 Spending needs 9 of the 12 (clause 3.2.4). The quorum is 6, and a proxy does not count towards it (reading 4).
 """
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling

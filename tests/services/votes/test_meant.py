@@ -1,7 +1,5 @@
 """Which decision is meant by a sub-verb that names none."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.findings import Waiting

@@ -1,7 +1,5 @@
 """So many members have a meeting called, and call it themselves where nobody else does in time."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.services.checks.fields import FieldErrors

@@ -1,7 +1,5 @@
 """The record says that a vote was cast on the web, wherever it may say how the member voted."""
 
-from __future__ import annotations
-
 import io
 from dataclasses import replace
 from zipfile import ZipFile

@@ -1,7 +1,5 @@
 """One person has one vote on a decision, whichever seat they move to, and however it is handed in."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter
 

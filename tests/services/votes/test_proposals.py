@@ -1,7 +1,5 @@
 """A member proposes a decision outside a meeting to those who may open one."""
 
-from __future__ import annotations
-
 import asyncio
 
 from bot.services.checks.fields import FieldErrors

@@ -1,7 +1,5 @@
 """Under a quorum of four who vote for or against, every screen and document gives the same answer."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Reading a decision for its card, a receipt or Details costs no more after members have changed their minds."""
 
-from __future__ import annotations
-
 from itertools import count
 
 import pytest

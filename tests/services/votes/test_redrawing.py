@@ -1,7 +1,5 @@
 """A message that asked for something is drawn anew when it is settled, and nothing is sent that was not sent before."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A member who holds two seats has one vote, even with a deputy for the second, and keeps its office."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 
 import pytest

@@ -1,7 +1,5 @@
 """The vote on a decision outside a meeting opens once another member seconds it."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 

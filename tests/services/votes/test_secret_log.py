@@ -1,7 +1,5 @@
 """Whoever is given the audit log to check it learns no choice from it; and it still proves each."""
 
-from __future__ import annotations
-
 import json
 
 from bot.rules.facts.record import Choice

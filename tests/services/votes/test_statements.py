@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.votes.statements import (
     LackAuthority,

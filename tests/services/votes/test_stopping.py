@@ -1,7 +1,5 @@
 """Three members stop an open vote, and the matter goes to a meeting instead."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.rules.facts.record import Ruling

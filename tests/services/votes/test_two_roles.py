@@ -1,7 +1,5 @@
 """Someone with two roles has one vote, one line of attendance, both roles' offices and any proxy."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 
 import pytest

@@ -1,7 +1,5 @@
 """A request for a meeting goes only to people who may call it."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment

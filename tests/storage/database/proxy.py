@@ -1,7 +1,5 @@
 """A proxy for the test PostgreSQL server that can stop responding or drop start-up options."""
 
-from __future__ import annotations
-
 import asyncio
 import struct
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """A PostgreSQL server that only reads, one that vanishes without a word, and a pooler that forgets our settings."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from urllib.parse import urlsplit

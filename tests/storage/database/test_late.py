@@ -1,7 +1,5 @@
 """On PostgreSQL what others wait for is written last: acts on one decision meet for a moment, and never in a ring."""
 
-from __future__ import annotations
-
 import asyncio
 
 import psycopg

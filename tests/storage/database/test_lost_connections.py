@@ -1,7 +1,5 @@
 """PostgreSQL: a connection that is lost, and a commit of which nobody knows whether it happened."""
 
-from __future__ import annotations
-
 import asyncio
 
 import psycopg

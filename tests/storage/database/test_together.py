@@ -1,7 +1,5 @@
 """Acts that share a commit share what they read, and an act that is undone takes its traces with it."""
 
-from __future__ import annotations
-
 import asyncio
 from dataclasses import dataclass
 

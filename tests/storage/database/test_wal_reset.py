@@ -1,7 +1,5 @@
 """Older versions of SQLite can lose a commit that is made during a checkpoint, so the two must never overlap."""
 
-from __future__ import annotations
-
 import sqlite3
 import subprocess
 import sys

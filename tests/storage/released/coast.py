@@ -1,7 +1,5 @@
 """The Coast cluster. A meeting with an added deputy is closed, and the next agenda has a line without a number."""
 
-from __future__ import annotations
-
 from bot.rules.facts.record import Choice
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item

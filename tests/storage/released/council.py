@@ -1,7 +1,5 @@
 """A community council that elects a new Chair at a meeting."""
 
-from __future__ import annotations
-
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.terms.reading import read_terms_data
 from tests.support.services.bodies.boards import ANN, BOB, CAT, DAN, elect

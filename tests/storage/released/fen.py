@@ -1,7 +1,5 @@
 """The Fen cluster. Members are away with and without cover, beside an open vote and an agenda that has been sent."""
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 
 from bot.handlers.core.meeting_answers import answer_and_store, approve_and_store, send_and_store

@@ -1,7 +1,5 @@
 """Sets up the story's bodies and their people, and changes their terms."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 from bot.rules.terms.interests import Confirms

@@ -1,7 +1,5 @@
 """A committee whose rules come from an interview, an uploaded paper, and people who use the web pages."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.services.agenda.papers import UploadPaper, upload_paper

@@ -3,8 +3,6 @@
 It is a body of its own so that the other bodies end in the same state in every kept database.
 """
 
-from __future__ import annotations
-
 from bot.services.console.notes import KeepDraft, keep_draft
 from bot.services.decisions.confirming import AnswerRules, answer_rules
 from bot.services.meetings.absences import ReportAbsence, report_absence

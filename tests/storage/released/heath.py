@@ -1,7 +1,5 @@
 """The Heath cluster. Members instruct proxy votes, and then their cover or a ruling changes."""
 
-from __future__ import annotations
-
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
 from bot.services.bodies.profiles import RememberPerson, remember_person

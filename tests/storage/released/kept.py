@@ -1,7 +1,5 @@
 """Restores the databases of released versions, and gives each test its own copy."""
 
-from __future__ import annotations
-
 import gzip
 from functools import cache
 from pathlib import Path

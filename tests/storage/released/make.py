@@ -1,7 +1,5 @@
 """Plays the story with the code of this working copy and keeps the databases: `python -m tests.storage.released.make`."""
 
-from __future__ import annotations
-
 import asyncio
 import gzip
 import sqlite3

@@ -1,7 +1,5 @@
 """The story's meetings: one is minuted, one has its minutes copied, one is still sitting and one is yet to come."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 from bot.rules.facts.record import Ruling

@@ -1,7 +1,5 @@
 """The Moor cluster, whose agendas have sub-items. One meeting is closed, and the agenda of the next has been sent."""
 
-from __future__ import annotations
-
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item

@@ -1,7 +1,5 @@
 """Real documents, issued the way the outbox issues them, so that their stored trees can be read back."""
 
-from __future__ import annotations
-
 import io
 
 import docx

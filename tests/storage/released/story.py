@@ -1,7 +1,5 @@
 """Ten days of thirteen bodies. The story fills every table and ends with unfinished business."""
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta

@@ -3,8 +3,6 @@
 It is a body of its own so that the other bodies end in the same state in every kept database.
 """
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 from bot.rules.facts.findings import Refusal

@@ -1,7 +1,5 @@
 """Decisions between meetings: some end within the story, and three are open when it ends."""
 
-from __future__ import annotations
-
 from bot.rules.facts.record import Channel, Choice, Ruling
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import GiveStandingProxy, NameAlternate, give_standing_proxy, name_alternate

@@ -1,7 +1,5 @@
 """Slack installations, saved through the stores that the OAuth flow uses. The key and the tokens are sample data."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 from slack_sdk.oauth.installation_store import Installation

@@ -1,7 +1,5 @@
 """The vote card, Home and the three main forms work by keyboard, and axe finds no fault in them."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 from typing import TYPE_CHECKING

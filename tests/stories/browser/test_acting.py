@@ -1,7 +1,5 @@
 """Who acts for whom, as people live it on the page: a deputy for some days, and a proxy whose holder chooses."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """The secretary keeps the action log, in a browser."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.stories.acts import OPEN, Step, play

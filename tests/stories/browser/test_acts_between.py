@@ -1,7 +1,5 @@
 """Every act between a body and the one above it on the page: which that is, and what goes there."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.stories.acts import MESSAGES, OPEN, Step, play

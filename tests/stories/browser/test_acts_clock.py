@@ -1,7 +1,5 @@
 """Every act around the calendar and what is owed on the page: dates, moving a meeting, duties said to be done, copies."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Every act of "Correct minutes" on the page."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 import pytest

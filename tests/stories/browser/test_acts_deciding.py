@@ -1,7 +1,5 @@
 """Every act around a decision on the page: typed, tapped or filled in, by members, chairs and the secretariat."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

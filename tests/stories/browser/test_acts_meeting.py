@@ -1,7 +1,5 @@
 """Every act around a meeting on the page: from its call to minutes that are approved at the next one."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Every act about people, interests, languages and bodies on the page: who stands in for whom, and who sits where."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

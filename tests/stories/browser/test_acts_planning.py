@@ -1,7 +1,5 @@
 """What members add to a decision: that their organisation must still agree, or the decision itself."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Changing and removing a decision in a write-up, on the page."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """What members can have done by asking for it together, in a residents' association."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Every control on a write-up's agenda, on the page."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from unittest.mock import patch
 

@@ -1,7 +1,5 @@
 """Setting a body up on the page, as a secretary sees it, and activating it as its chair."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

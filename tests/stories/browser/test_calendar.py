@@ -1,7 +1,5 @@
 """The calendar on the page: what comes next, the private address, proposed dates and the form filled in with one."""
 
-from __future__ import annotations
-
 import pytest
 from playwright.async_api import expect
 

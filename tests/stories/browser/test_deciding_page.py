@@ -1,7 +1,5 @@
 """A vote by phone, views and an urgent decision, as people see them on the page."""
 
-from __future__ import annotations
-
 import pytest
 from playwright.async_api import expect
 

@@ -1,7 +1,5 @@
 """What a body had before Quorate, handed in on the page: from the workbook to the register."""
 
-from __future__ import annotations
-
 import io
 from datetime import UTC, datetime
 

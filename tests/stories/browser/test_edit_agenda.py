@@ -1,7 +1,5 @@
 """The secretary edits an agenda in the browser."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

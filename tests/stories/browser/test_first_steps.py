@@ -1,7 +1,5 @@
 """A new user opens the demo and is guided through one decision, from a vote to its ratification."""
 
-from __future__ import annotations
-
 import asyncio
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """The main job, whole, as people live it on the page: from the opening of a decision to its ratification."""
 
-from __future__ import annotations
-
 import pytest
 from playwright.async_api import expect
 

@@ -1,7 +1,5 @@
 """Interests on the page, as members see them: declared, read, remembered on a decision, confirmed for the year."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

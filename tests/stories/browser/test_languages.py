@@ -1,7 +1,5 @@
 """Welsh on the page: a card in both languages, a form, a receipt, one's own page and a result, as members see them."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

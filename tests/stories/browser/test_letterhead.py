@@ -1,7 +1,5 @@
 """A body's own Word file on the page: from the list of its members to the latest paper in it."""
 
-from __future__ import annotations
-
 import pytest
 from playwright.async_api import expect
 

@@ -1,7 +1,5 @@
 """A meeting on the page: the notice while the date is picked, the page from which it is run, the panel for all."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

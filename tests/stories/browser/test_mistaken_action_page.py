@@ -1,7 +1,5 @@
 """The Chair checks a chair's action, and corrects it."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.stories.acts import OPEN, Step, play

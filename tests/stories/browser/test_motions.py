@@ -1,7 +1,5 @@
 """Where the terms want a seconder, whoever presides names one in the form, and the minutes say who it was."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 
 import pytest

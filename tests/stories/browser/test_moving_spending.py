@@ -1,7 +1,5 @@
 """The secretary adds spending to a budget that was entered after it was decided."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.stories.acts import OPEN, Step, play

@@ -1,7 +1,5 @@
 """A secretary's own minutes on the page: from the upload to the public copy."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 import pytest

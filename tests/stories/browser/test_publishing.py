@@ -1,7 +1,5 @@
 """The secretary previews the site and starts publishing, and a member withholds the details of an interest."""
 
-from __future__ import annotations
-
 import pytest
 from playwright.async_api import expect
 

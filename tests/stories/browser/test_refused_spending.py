@@ -1,7 +1,5 @@
 """A meeting refuses to ratify spending, and the Lead records how much was already committed."""
 
-from __future__ import annotations
-
 import pytest
 from playwright.async_api import expect
 

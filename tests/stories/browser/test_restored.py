@@ -1,7 +1,5 @@
 """A backup took the place of a newer record: the page says so, and an officer lets the body go on."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Channel

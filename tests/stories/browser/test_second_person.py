@@ -1,7 +1,5 @@
 """The Chair checks rules from an interview on the page, and reads those left to people during a meeting."""
 
-from __future__ import annotations
-
 import pytest
 from playwright.async_api import expect
 

@@ -1,7 +1,5 @@
 """A visitor takes each of the demo's tours by doing only what the guide says, and the record shows the outcome."""
 
-from __future__ import annotations
-
 import asyncio
 from datetime import timedelta
 from types import SimpleNamespace

@@ -1,7 +1,5 @@
 """An uploaded paper on the page: from the form to the pack, and then removed and erased."""
 
-from __future__ import annotations
-
 import pytest
 from playwright.async_api import expect
 

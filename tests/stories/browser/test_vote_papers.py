@@ -1,7 +1,5 @@
 """A vote's papers on the page, from the proposal to a restart, and the other routes to Edit proposal."""
 
-from __future__ import annotations
-
 import asyncio
 from datetime import datetime, timedelta
 

@@ -1,7 +1,5 @@
 """A secretary changes one rule on the page, and then answers for the results that it holds."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

@@ -1,7 +1,5 @@
 """A visitor to the demo, who knows nothing but what the guide says on the screen."""
 
-from __future__ import annotations
-
 import re
 
 from playwright.async_api import Locator, expect

@@ -1,7 +1,5 @@
 """A committee in #general whose terms allow every way of deciding, and helpers to read what its members see."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A command that could mean several decisions offers only those on which the person may use it."""
 
-from __future__ import annotations
-
 from tests.support.stories.workspace import CHANNEL
 from tests.support.views.reading import buttons
 

@@ -1,7 +1,5 @@
 """A form asks whether a decision commits money once its words name a sum, and keeps what was filled in."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 import pytest

@@ -1,7 +1,5 @@
 """Forms let the cost choose the rule, ask once about another amount, and keep what was typed if a cost is wrong."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 import pytest

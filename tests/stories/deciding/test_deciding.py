@@ -1,7 +1,5 @@
 """Deciding in full, as people live it: agreement first, urgency, votes by phone, typed words, a casting vote."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 from tests.stories.deciding.talks import GENERAL, SEATS, answered, general_card, opens, page, talks, workspace

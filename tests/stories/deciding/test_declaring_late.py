@@ -1,7 +1,5 @@
 """A member who is too late to declare an interest in a vote is pointed to its ratification."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.clauses.room import Room

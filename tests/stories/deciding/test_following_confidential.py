@@ -1,7 +1,5 @@
 """A form that follows a decision is as confidential as that is when it is submitted, unless its reason was cleared."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential

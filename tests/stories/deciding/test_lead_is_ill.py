@@ -1,7 +1,5 @@
 """The cluster decides urgent spending while its Lead is in hospital: with her own deputy, or one that the members name."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.services.briefs.explanation import VerifyQuery, verify

@@ -1,7 +1,5 @@
 """A mistyped chair's action is checked first, and can be put right after the signatory declines it."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.decisions.budgets import EnterBudget, enter_budget

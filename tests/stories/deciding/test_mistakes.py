@@ -1,7 +1,5 @@
 """A typing mistake is put right in one form, filled in; whoever sends it too late is shown the way on."""
 
-from __future__ import annotations
-
 from tests.stories.deciding.talks import opens, page, workspace
 from tests.support.simulated import list_dms
 from tests.support.stories.workspace import CHANNEL, shown

@@ -3,8 +3,6 @@
 Spending needs nine of the cluster's twelve members (clause 3.2.4).
 """
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A private screen has no button that its reader would be refused."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.services.bodies.appointments import Appoint, appoint

@@ -1,7 +1,5 @@
 """The person who enters spending between meetings is told if it overspends."""
 
-from __future__ import annotations
-
 from tests.clauses.room import Room
 from tests.support.stories.meetings.running import workspace
 from tests.support.stories.workspace import CHANNEL

@@ -1,7 +1,5 @@
 """A body that leaves conflicts to its members: whoever declares one says in the same form whether they vote."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.terms import reading

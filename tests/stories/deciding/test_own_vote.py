@@ -1,7 +1,5 @@
 """A member sees their own vote where they cast it, and can check and change it there."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

@@ -1,7 +1,5 @@
 """A body in which some alone vote on a matter, and a vote against counts only with its reason."""
 
-from __future__ import annotations
-
 from tests.stories.deciding.talks import GENERAL, general_card, opens, page, talks, workspace
 from tests.support.services.deciding import casting_terms
 from tests.support.simulated import list_dms

@@ -1,7 +1,5 @@
 """People find how to rescind a decision where they would look for it."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 from storage.facts import Act

@@ -1,7 +1,5 @@
 """Each form asks whether new business is an earlier matter, and keeps what was filled in."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.clauses.room import Room

@@ -1,7 +1,5 @@
 """The Lead stands back from a vote on spending, and it is still carried, signed and ratified."""
 
-from __future__ import annotations
-
 import re
 from datetime import UTC, datetime, timedelta
 

@@ -1,7 +1,5 @@
 """What people type under a card is no vote: they are shown its buttons."""
 
-from __future__ import annotations
-
 from tests.stories.deciding.talks import answered, opens, page, workspace
 from tests.support.simulated import list_dms
 from tests.support.stories.workspace import CHANNEL

@@ -1,7 +1,5 @@
 """The Partnership Management Group decides only by unanimous vote (clauses 4.3 and 6.1 of its terms of reference)."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from tests.clauses.pmg.not_agreed import CCG, CHAIR, COUNCIL, begun, closed, voted

@@ -1,7 +1,5 @@
 """An urgent vote asks when it closes, and stays urgent until it is signed."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 

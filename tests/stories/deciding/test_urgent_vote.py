@@ -1,7 +1,5 @@
 """An urgent vote, from the form to the result."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 from tests.clauses.room import Room

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from tests.support.simulated import list_dms
 from tests.support.stories.console import Console
 from tests.support.stories.one_status import LEAD, SECRETARY, Story

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from tests.support.stories.body_set_up import shown
 from tests.support.stories.forms import list_fields, submit
 from tests.support.stories.hall import CHAIR, read_document

@@ -1,7 +1,5 @@
 """The secretary of the planning group enters a tie, and records the Chair's casting vote."""
 
-from __future__ import annotations
-
 from tests.support.stories.meetings.running import SECRETARY, console
 
 CHAIR, PCPG = "U0DIRECTOROFPUBLICHEALTH", "C0PCPG"

@@ -1,7 +1,5 @@
 """A secretary ticks off and corrects a long action log, without leaving the meeting."""
 
-from __future__ import annotations
-
 from tests.support.stories.forms import read_store
 from tests.support.stories.meetings.earlier_actions import count_closed, reach_matters_arising
 from tests.support.stories.meetings.running import SECRETARY, workspace

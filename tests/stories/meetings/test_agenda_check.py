@@ -1,7 +1,5 @@
 """Every form that takes a pasted agenda ends with the check, and keeps what was pasted."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.stories.meetings.helpers.agenda_check import find_row, paste

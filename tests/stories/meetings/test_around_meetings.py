@@ -1,7 +1,5 @@
 """Around a meeting, as people live it: moved, answered before it, a guest let in and out, its minutes copied."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 from tests.support.simulated import list_dms

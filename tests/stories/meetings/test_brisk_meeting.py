@@ -1,7 +1,5 @@
 """A brisk meeting stays within Slack's limit for each method."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.delivery import outbox, rate_limits

@@ -1,7 +1,5 @@
 """The result of a co-option leads to the appointment form, and back to the meeting."""
 
-from __future__ import annotations
-
 from bot.services.meetings.attendance import guest_key
 from tests.support.stories.meetings.running import GUEST, SECRETARY, THERE, called, console, day, workspace
 from tests.support.stories.workspace import CHANNEL

@@ -1,7 +1,5 @@
 """A meeting is run from one screen, whose submit button is always the next step."""
 
-from __future__ import annotations
-
 from unittest.mock import patch
 
 import pytest

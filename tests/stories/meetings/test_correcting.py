@@ -1,7 +1,5 @@
 """The secretary corrects a meeting that she wrote up. Spending needs 9 of the cluster's 12 members."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 

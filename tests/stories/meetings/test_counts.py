@@ -1,7 +1,5 @@
 """The secretary enters a show of hands as three numbers."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from tests.stories.meetings.helpers.late_show_of_hands import MOTION, record_without_closing, start_late

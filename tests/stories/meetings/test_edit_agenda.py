@@ -1,7 +1,5 @@
 """The secretary builds and sends an agenda from the Agenda page."""
 
-from __future__ import annotations
-
 import json
 
 from tests.stories.meetings.helpers.edit_agenda import choose, find_row, list_choices, list_rows, open_editor

@@ -1,7 +1,5 @@
 """A council elects its Chair, from the result of the motion to the list of members."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

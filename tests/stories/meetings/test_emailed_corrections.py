@@ -1,7 +1,5 @@
 """Members without Slack never see the channel, where corrections are announced."""
 
-from __future__ import annotations
-
 from tests.stories.meetings.helpers.correcting import confirm, write_up
 from tests.support.outside.phone import HUW
 from tests.support.stories.workspace import open_prepared_workspace, text_of

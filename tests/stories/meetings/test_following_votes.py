@@ -1,7 +1,5 @@
 """Run meeting follows a vote as it is cast, in Slack or on the web, and keeps what its reader is typing."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 import pytest

@@ -1,7 +1,5 @@
 """A result that waits for a rule to be confirmed is asked about in Run meeting, and then at the next meeting."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.stories.forms import read_page

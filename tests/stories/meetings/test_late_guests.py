@@ -1,7 +1,5 @@
 """The secretary adds a guest from "Run meeting" after the start."""
 
-from __future__ import annotations
-
 from tests.support.stories.meetings.running import SECRETARY, begun, console, workspace
 
 __all__ = ["workspace"]

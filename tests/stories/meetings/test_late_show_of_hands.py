@@ -1,7 +1,5 @@
 """A show of hands can be entered long after the meeting, although online voting ends after 18 hours."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

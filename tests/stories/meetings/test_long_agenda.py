@@ -1,7 +1,5 @@
 """Every screen takes an agenda of 100 items with the longest titles. The simulator refuses what Slack would."""
 
-from __future__ import annotations
-
 from bot.services.checks.fields import ITEM_TITLE_LIMIT
 from tests.stories.meetings.helpers.long_agenda import open_screen
 from tests.support.outside.rendering import show

@@ -1,7 +1,5 @@
 """The secretary gives a meeting's times when she closes it, and corrects them afterwards."""
 
-from __future__ import annotations
-
 from tests.support.stories.meetings.running import SECRETARY, THERE, begun, called, console, day, workspace
 from tests.support.waiting import LoopLimit
 

@@ -1,7 +1,5 @@
 """A meeting from its notice to its minutes, as people live it: forms, one page to run it from, one panel for all."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.terms.countries import bank_holidays

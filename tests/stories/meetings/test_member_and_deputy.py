@@ -1,7 +1,5 @@
 """A member and his deputy are both ticked on the forms, and a window that shows an answer can change it."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Ruling

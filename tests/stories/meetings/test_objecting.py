@@ -1,7 +1,5 @@
 """A member corrects, from their receipt, what the secretary recorded for them at a meeting."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from tests.stories.meetings.helpers.late_show_of_hands import MOTION, start_late

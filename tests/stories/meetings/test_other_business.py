@@ -1,7 +1,5 @@
 """The secretary records decisions under "Any other business" from "Run meeting"."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.stories.meetings.running import LEAD, MANAGER, SECRETARY, THERE, called, console, day, workspace

@@ -1,7 +1,5 @@
 """The shortest ways through "Run meeting": apologies at the start, Record as agreed, and actions for everyone."""
 
-from __future__ import annotations
-
 from tests.support.stories.meetings.running import GP, SECRETARY, begun, called, console, day, workspace
 from tests.support.stories.sent_forms import each_sent_twice
 

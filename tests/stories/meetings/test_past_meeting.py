@@ -1,7 +1,5 @@
 """The secretary enters a meeting that was never called in Quorate, and the Lead confirms it with one tap."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from tests.support.stories.meetings.running import LEAD, SECRETARY, console, day, workspace

@@ -1,7 +1,5 @@
 """Every paste asks which lines are confidential, and only an answer about what was shown publishes a line."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.checks.permissions import Role

@@ -1,7 +1,5 @@
 """Who is at a meeting, as people live it: those who come, deputies, guests, and whoever presides."""
 
-from __future__ import annotations
-
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from storage.facts import Act

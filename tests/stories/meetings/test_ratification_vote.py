@@ -1,7 +1,5 @@
 """A vote on a ratification in Run meeting. Spending needs 9 of the cluster's 12 members (clause 3.2.4)."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.participants.decision_roles import is_agreed

@@ -1,7 +1,5 @@
 """A casting vote that the secretary records counts once the Chair has confirmed it."""
 
-from __future__ import annotations
-
 from tests.stories.meetings.recorded_tie import CHAIR, PCPG, record_casting_vote, start_meeting
 from tests.support.stories.meetings.running import workspace
 from tests.support.stories.workspace import shown

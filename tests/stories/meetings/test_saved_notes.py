@@ -1,7 +1,5 @@
 """A saved note is replaced only by someone who saw it and changed it."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.stories.meetings.running import GP, SECRETARY, begun, console, workspace

@@ -1,7 +1,5 @@
 """The secretary takes a sub-item out of its heading in Edit item."""
 
-from __future__ import annotations
-
 from tests.stories.meetings.helpers.agenda_check import paste
 from tests.support.stories.meetings.running import called, workspace
 

@@ -1,7 +1,5 @@
 """Chair's actions that share one line of a pasted agenda are each a step of the meeting."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.stories.meetings.helpers.agenda_check import find_row, paste

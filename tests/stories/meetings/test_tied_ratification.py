@@ -1,7 +1,5 @@
 """Each form that records a ratification asks about the casting vote when eight members are tied."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Typed notes are never lost, and an answer counts only for the screen on which it was given."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

@@ -1,7 +1,5 @@
 """Deal with the demo's own meetings in a story that runs past them."""
 
-from __future__ import annotations
-
 from tests.support.views.reading import read
 
 

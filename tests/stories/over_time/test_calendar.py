@@ -1,7 +1,5 @@
 """Calendars as people live them: a look ahead, an address for one's own programme, dates that are proposed and called."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The demo that the command starts has a past that verifies on any day, and tours that outlast a visitor's detours."""
 
-from __future__ import annotations
-
 import asyncio
 import io
 from datetime import datetime, timedelta

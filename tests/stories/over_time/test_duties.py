@@ -1,7 +1,5 @@
 """A year later a plan is owed: the secretary says that it is done, and the Lead takes that back, through Slack's API."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A year of six meetings and four votes between them: how many messages it brings, and that each has its use."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from datetime import date, datetime, timedelta

@@ -5,8 +5,6 @@ agrees three items and ratifies two decisions. Messages are counted on arrival, 
 out. The officers leave their routine tasks undone. The dentist takes part by email, and never signs in.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter
 from datetime import UTC, datetime, timedelta

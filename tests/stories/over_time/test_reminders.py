@@ -1,7 +1,5 @@
 """Reminders as people get them: day after day of the rehearsal's clock, one message a day, with the buttons in it."""
 
-from __future__ import annotations
-
 from datetime import date, datetime, timedelta
 
 import pytest

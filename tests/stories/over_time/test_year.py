@@ -1,7 +1,5 @@
 """Time goes by in the rehearsal as its page lets it: what goes out, to whom and why, over a fortnight and over a year."""
 
-from __future__ import annotations
-
 import logging
 import re
 from collections import Counter, defaultdict

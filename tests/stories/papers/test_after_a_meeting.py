@@ -1,7 +1,5 @@
 """What the secretary and the public can read after a meeting with a deputy, spending and a Part II."""
 
-from __future__ import annotations
-
 import io
 import re
 from datetime import timedelta

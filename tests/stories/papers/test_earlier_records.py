@@ -1,7 +1,5 @@
 """The secretary uploads a workbook of earlier records, answers its questions and confirms the preview."""
 
-from __future__ import annotations
-
 import asyncio
 
 from bot.handlers.bodies import earlier as handlers

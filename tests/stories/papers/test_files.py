@@ -1,7 +1,5 @@
 """People get a document as a file: beside what is shown in two taps, by a word that they type, and when a meeting closes."""
 
-from __future__ import annotations
-
 import io
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """The secretariat hands in the body's own Word file, and has the latest paper in it."""
 
-from __future__ import annotations
-
 import io
 from types import SimpleNamespace
 

@@ -1,7 +1,5 @@
 """A body's people come from a file that is handed in with the form."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 from bot.text import words

@@ -1,7 +1,5 @@
 """The secretary sends her own file as the minutes, a member downloads it, and the next meeting approves it."""
 
-from __future__ import annotations
-
 from bot.documents.writers.uploads import MAX_BYTES
 from bot.handlers.meetings import minutes
 from tests.support.simulated import list_dms

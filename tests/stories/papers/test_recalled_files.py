@@ -1,7 +1,5 @@
 """Marking or erasing deletes the files that Quorate sent in Slack, and their readers can ask again."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

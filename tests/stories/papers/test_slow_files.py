@@ -1,7 +1,5 @@
 """A form whose file is slow to come from Slack shows a waiting screen, and then its result."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

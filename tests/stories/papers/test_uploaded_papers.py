@@ -1,7 +1,5 @@
 """The secretary uploads a paper in Slack, and a member gets it by message or by a private link."""
 
-from __future__ import annotations
-
 import re
 
 import aiohttp

@@ -1,7 +1,5 @@
 """Papers on a vote, and Edit proposal, as people use them in Slack and on the web page."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

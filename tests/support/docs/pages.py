@@ -1,7 +1,5 @@
 """Extract inline code, code blocks and table cells from the Markdown pages, with their locations."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import NamedTuple

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from tests.support.docs.pages import ROOT, text_of
 
 PAGE, REFERENCE = ROOT / "docs/terms/phrases.md", ROOT / "docs/terms/keys.md"

@@ -1,7 +1,5 @@
 """Generate random decision records for any terms, including irregular and uncertain records."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import asdict, replace
 from datetime import UTC, datetime, timedelta

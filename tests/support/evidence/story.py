@@ -1,7 +1,5 @@
 """A scenario that fills an audit log: votes between meetings, a meeting and a witnessed checkpoint."""
 
-from __future__ import annotations
-
 from bot.rules.facts.record import Choice
 from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting

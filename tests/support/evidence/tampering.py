@@ -1,7 +1,5 @@
 """The ways in which someone with database access could alter a record before an auditor receives it."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 import json

@@ -1,7 +1,5 @@
 """A bot in a separate process, which a test can kill without warning."""
 
-from __future__ import annotations
-
 import asyncio
 import multiprocessing
 import os

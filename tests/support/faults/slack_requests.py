@@ -1,7 +1,5 @@
 """Build and sign Slack's interaction payloads, so that tests can send them repeatedly and in any order."""
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 import json

@@ -1,7 +1,5 @@
 """Find and press the buttons and menu options that only show something or open a form."""
 
-from __future__ import annotations
-
 from bot.handlers import ACTIONS
 from tests.support.views.reading import buttons, controls
 

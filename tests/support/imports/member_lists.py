@@ -1,7 +1,5 @@
 """A planning group's and a partnership's own lists of members, and what their terms make of them."""
 
-from __future__ import annotations
-
 BOARD, COUNCIL, CLUSTERS = "Teifi University Health Board", "Teifi County Council", "Teifi Clusters"
 # Each row has an organisation, a title, a name, and the organisation whose vote the member shares under section 6.
 PLANNING_GROUP = [

@@ -1,7 +1,5 @@
 """Answer the question of who in a list has a vote, as a secretary who knows her committee would."""
 
-from __future__ import annotations
-
 from bot.services.imports.member_lists import read_roster
 from bot.services.imports.rosters import ListAnswers, Part
 from tests.support.stories.forms import list_fields, submit

@@ -1,7 +1,5 @@
 """Build workbooks of earlier records for tests."""
 
-from __future__ import annotations
-
 import io
 
 from openpyxl import Workbook

@@ -1,7 +1,5 @@
 """A secretary who goes through the interview, and a small document for her to use."""
 
-from __future__ import annotations
-
 import re
 
 from bot.rules.terms.reading import read_terms

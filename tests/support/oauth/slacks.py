@@ -1,7 +1,5 @@
 """Several simulated workspaces behind one API URL. Calls are routed by token, and installing issues a token."""
 
-from __future__ import annotations
-
 import itertools
 from dataclasses import dataclass, field, replace
 

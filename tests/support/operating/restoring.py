@@ -1,7 +1,5 @@
 """Helpers for the tests of `quorate restore`: a database that a test can act in, back up and restore."""
 
-from __future__ import annotations
-
 import asyncio
 import subprocess
 from contextlib import asynccontextmanager

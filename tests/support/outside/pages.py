@@ -1,7 +1,5 @@
 """Fixtures and shortcuts for tests of the web page."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from unittest.mock import AsyncMock
 

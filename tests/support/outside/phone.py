@@ -1,7 +1,5 @@
 """A browser without scripts, in plain HTTP: it reads a page's text and forms, and presses buttons by their labels."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field
 from html import unescape

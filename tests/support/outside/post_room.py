@@ -1,7 +1,5 @@
 """A committee whose dentist has no Slack, with real delivery, a mail server on loopback and a fake Slack."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import re

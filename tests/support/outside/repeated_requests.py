@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.decisions.reminders import RemindNow, remind_now
 from tests.support.services.meeting_world import LEAD
 from tests.support.services.secrecy.months import accepted

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from storage.facts import Act
 from tests.support.services.world import Query
 from tests.support.stories.forms import submit

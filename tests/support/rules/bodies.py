@@ -1,7 +1,5 @@
 """The three shipped committees' terms, and shorthand for building attendance and votes."""
 
-from __future__ import annotations
-
 from functools import cache
 
 from bot.rules.facts.findings import Finding, Outcome

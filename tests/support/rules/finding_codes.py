@@ -1,7 +1,5 @@
 """The codes of the findings that the rules give. Tests check that each is given, and has a message."""
 
-from __future__ import annotations
-
 CODES = {
     # Whether anything could be decided here
     "record-incomplete": "A fact is missing or contradicts the terms, so nothing is determined. facts: what, names",

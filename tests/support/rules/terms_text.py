@@ -1,7 +1,5 @@
 """Turn YAML text into terms, and terms into the bytes that are stored."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from bot.rules.terms.parts import Terms

@@ -1,7 +1,5 @@
 """Helpers for a committee that has budgets for several years."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from bot.services.decisions.budgets import BudgetsQuery, MoveSpending, budgets_shown, move_spending

@@ -1,7 +1,5 @@
 """Bodies with rules that the cluster lacks: consensus before a remote vote, a casting vote and partners."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from typing import Any
 

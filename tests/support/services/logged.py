@@ -1,7 +1,5 @@
 """Check that every act that changes a body's data writes to its audit log, which the sweep relies on."""
 
-from __future__ import annotations
-
 import re
 from contextlib import contextmanager
 from typing import Any

@@ -1,7 +1,5 @@
 """Helpers that take a cluster meeting through its steps."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 from bot.services.agenda.adding_items import AddItem, AgreeAgenda, add_item, agree_agenda

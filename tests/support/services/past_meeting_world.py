@@ -1,7 +1,5 @@
 """The secretary enters a meeting that was called outside Quorate, two days after it was held."""
 
-from __future__ import annotations
-
 from bot.documents.model.kept import said_in
 from bot.handlers.core.meeting_answers import confirm_and_store
 from bot.services.briefs.documents import Document, DocumentQuery, document

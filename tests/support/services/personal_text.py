@@ -1,7 +1,5 @@
 """Record each kind of text about one member, for the tests that erase him."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.rules.facts.record import Ruling

@@ -1,7 +1,5 @@
 """A planning group with every member present, for tests of its meetings."""
 
-from __future__ import annotations
-
 from bot.services.bodies.profiles import RememberPerson, remember_person
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.chairing import Begin, begin

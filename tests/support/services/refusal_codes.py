@@ -3,8 +3,6 @@
 The sentences that people read are in the message catalogues. Tests check that every code here has one.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:

@@ -1,7 +1,5 @@
 """Helpers for reminder tests: create duties with due dates, and advance the clock from sweep to sweep."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
 

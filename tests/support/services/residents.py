@@ -1,7 +1,5 @@
 """A residents' association whose terms let members petition."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from bot.services.bodies.profiles import RememberPerson, remember_person

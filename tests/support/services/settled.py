@@ -1,7 +1,5 @@
 """A cluster that has adopted its terms. It is set up once, and its database is copied for each test."""
 
-from __future__ import annotations
-
 from contextlib import asynccontextmanager
 from itertools import count
 from typing import TYPE_CHECKING, NamedTuple

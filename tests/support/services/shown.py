@@ -1,7 +1,5 @@
 """Queries that pick one list out of what a screen is given."""
 
-from __future__ import annotations
-
 from bot.services.briefs.search import search_log
 from bot.services.conflicts.subjects import read_declaration_options
 from bot.services.minutes.action_log import read_action_log

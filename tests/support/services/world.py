@@ -1,7 +1,5 @@
 """The test world: a cluster with 12 members, 5 attendees, a signatory, a secretary and a settable clock."""
 
-from __future__ import annotations
-
 import copy
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta

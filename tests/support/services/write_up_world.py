@@ -1,7 +1,5 @@
 """A committee with a casting vote and no signatory, whose secretary enters its meeting."""
 
-from __future__ import annotations
-
 import io
 from datetime import timedelta
 

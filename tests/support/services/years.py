@@ -1,7 +1,5 @@
 """Simulate years of records by copying the rows that a test has created, under new IDs."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import literal, select, text

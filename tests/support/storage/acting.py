@@ -1,7 +1,5 @@
 """A small body, a decision and simplified services, for tests of the storage layer."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from typing import Any

@@ -1,7 +1,5 @@
 """Look at a store as a whole, as no screen does."""
 
-from __future__ import annotations
-
 from storage import migrations
 from storage.queries import everywhere
 from tests.support.beside_neighbour import has_neighbour

@@ -1,8 +1,6 @@
 # ruff: noqa: S608 - the SQL is the tests' own
 """Run SQL directly, bypassing the store, as anyone with the database's password could."""
 
-from __future__ import annotations
-
 import sqlite3
 from contextlib import closing
 

@@ -1,7 +1,5 @@
 """The tree hash of a log, worked out from its definition, to compare with the product's."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Sequence
 

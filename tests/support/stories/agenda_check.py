@@ -1,7 +1,5 @@
 """Accept the check that ends a pasted agenda, in stories that are about something else."""
 
-from __future__ import annotations
-
 from itertools import takewhile
 
 from bot.services.meetings.agenda_check import KEEP

@@ -1,7 +1,5 @@
 """Helpers that take a committee through the set-up form, up to its activation."""
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 

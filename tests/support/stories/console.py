@@ -1,7 +1,5 @@
 """Drives the "Run meeting" screen as a person does, and counts their taps."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from bot.views.components.blocks import get_options

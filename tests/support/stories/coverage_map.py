@@ -1,7 +1,5 @@
 """Lists the actions that each browser story covers: `/command`, `button` or a submitted `form+`."""
 
-from __future__ import annotations
-
 _STORIES = {
     "test_each_short_command_opens_its_screen": """
         /admin /away /coming /extraordinary /leaving /new /quorum /ratify /status /todo /uninvite /urgent

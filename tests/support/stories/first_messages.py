@@ -1,7 +1,5 @@
 """Copy the demo's first messages from one simulator to others. Sending them is most of the cost of starting a story."""
 
-from __future__ import annotations
-
 import json
 import pickle
 from contextlib import contextmanager

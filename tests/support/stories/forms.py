@@ -1,7 +1,5 @@
 """Read and fill in the open form by field name, ignoring any suffix that re-rendering adds to a block ID."""
 
-from __future__ import annotations
-
 from bot.views.bodies.setup import read_page as find_page
 from storage.facts import Act
 from tests.support.services.world import Query

@@ -1,7 +1,5 @@
 """A village hall committee whose rules came from an interview, in the demo workspace."""
 
-from __future__ import annotations
-
 import re
 
 from storage.facts import Act, Meeting

@@ -1,7 +1,5 @@
 """Drafts as the interview of versions 0.2.0 and 0.3.0 left them."""
 
-from __future__ import annotations
-
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
 from bot.upgrades.runner import upgrade_data
 from tests.support.services.bodies.interviewed import store_interview

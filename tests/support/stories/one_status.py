@@ -1,7 +1,5 @@
 """Play a story one step at a time, and check after each that every screen and file agrees with the cards."""
 
-from __future__ import annotations
-
 import json
 import sys
 import traceback

@@ -1,7 +1,5 @@
 """Check that form submissions are idempotent: the same form with the same values gets the same response."""
 
-from __future__ import annotations
-
 import json
 import re
 from contextlib import contextmanager

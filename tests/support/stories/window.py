@@ -1,7 +1,5 @@
 """Drive the simulator's page in a browser: switch user, click, fill in forms, read and take screenshots."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The real bot in a simulated workspace, where a test can tap, type, read messages and move the clock."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Callable
 from contextlib import AsyncExitStack, asynccontextmanager, nullcontext
 from datetime import datetime, timedelta

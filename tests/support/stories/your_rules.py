@@ -1,7 +1,5 @@
 """Use the page "Your rules" as a secretary would."""
 
-from __future__ import annotations
-
 from tests.support.stories.body_set_up import send_for_activation
 from tests.support.stories.forms import read_page, read_store
 from tests.support.stories.workspace import CHANNEL

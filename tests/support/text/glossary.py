@@ -1,7 +1,5 @@
 """Phrases that Quorate's English never uses, each with what to write instead."""
 
-from __future__ import annotations
-
 import re
 
 NEVER = {

@@ -1,7 +1,5 @@
 """Parse a Fluent catalogue on first use, and share it between the tests that need it."""
 
-from __future__ import annotations
-
 from functools import cache
 
 from fluent.syntax import FluentParser

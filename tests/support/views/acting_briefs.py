@@ -1,7 +1,5 @@
 """Sample data for every state of the views about alternates and proxies."""
 
-from __future__ import annotations
-
 import dataclasses
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Sample screens of the action log."""
 
-from __future__ import annotations
-
 from bot.services.minutes.action_log import PAGE_SIZE, ActionLine, ActionLog
 from bot.services.minutes.actions import Arising
 from bot.text import words

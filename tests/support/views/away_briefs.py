@@ -1,7 +1,5 @@
 """Sample data for the "I'm away" form and its confirmation."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.rules.facts.findings import Finding

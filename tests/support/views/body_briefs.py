@@ -1,7 +1,5 @@
 """Sample data for the views that set up a body and list its members."""
 
-from __future__ import annotations
-
 import dataclasses
 from datetime import UTC, date, datetime
 

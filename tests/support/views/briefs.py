@@ -1,7 +1,5 @@
 """Sample data for a cluster decision in each of its states."""
 
-from __future__ import annotations
-
 import dataclasses
 
 from bot.rules.facts.findings import Finding, Outcome, Result, Waiting

@@ -1,7 +1,5 @@
 """Sample data for the "New decision" chooser."""
 
-from __future__ import annotations
-
 import dataclasses
 from types import SimpleNamespace
 

@@ -1,7 +1,5 @@
 """Sample data for each kind of duty that the views can render."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import UTC, date, datetime

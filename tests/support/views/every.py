@@ -1,7 +1,5 @@
 """Every message and view that can be rendered from the sample data, for tests that apply to all of them."""
 
-from __future__ import annotations
-
 import dataclasses
 from datetime import UTC, datetime
 

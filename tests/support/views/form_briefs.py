@@ -1,7 +1,5 @@
 """Sample data for the forms that only some committees, roles or moments lead to."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date, timedelta
 

@@ -1,7 +1,5 @@
 """Sample conflicts, nominations, proxies, statements and other submissions on a cluster decision."""
 
-from __future__ import annotations
-
 import dataclasses
 from datetime import UTC, datetime
 from functools import cache

@@ -1,7 +1,5 @@
 """Sample data for a register of interests, and every view rendered from it."""
 
-from __future__ import annotations
-
 import dataclasses
 from datetime import date
 

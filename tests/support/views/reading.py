@@ -1,7 +1,5 @@
 """Extract the visible text and the buttons from Slack blocks."""
 
-from __future__ import annotations
-
 import html
 import re
 

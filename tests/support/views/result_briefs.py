@@ -1,7 +1,5 @@
 """Sample data for each state of a result, the ratification prompts and the "Record outcome" form."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from types import SimpleNamespace
 

@@ -1,7 +1,5 @@
 """Sample data for each state of the vote card, its receipts, Details and the forms around a vote."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.rules.facts.record import Channel, Choice, Ruling

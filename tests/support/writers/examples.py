@@ -1,7 +1,5 @@
 """Sample documents and a workbook for the writers' tests: short and long, English and Welsh."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime
 
 from bot.documents.model import Book, Bullets, Chart, Column, Heading, Paper, Para, Run, Sheet, Table

@@ -1,7 +1,5 @@
 """Build Word letterheads as Word saves them, with text split across runs and custom styles."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 

@@ -1,7 +1,5 @@
 """Files that people upload as papers."""
 
-from __future__ import annotations
-
 import io
 from zipfile import ZipFile
 

@@ -1,7 +1,5 @@
 """An interview that stopped at any step gives terms with its answers, which "Your rules" can complete."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.editing.edit import Written, edit_rule, list_questions, list_unset

@@ -1,7 +1,5 @@
 """Slack accepts the approver's forms, whatever the committee's document says."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.demo.simulator.blocks.surfaces import check_message, check_view

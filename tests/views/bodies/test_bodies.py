@@ -1,7 +1,5 @@
 """The forms in which a body is set up, its members, and what is told of its people, terms and channel."""
 
-from __future__ import annotations
-
 import dataclasses
 
 import pytest

@@ -1,7 +1,5 @@
 """The set-up review and the approver's message."""
 
-from __future__ import annotations
-
 import dataclasses
 
 import pytest

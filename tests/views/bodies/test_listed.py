@@ -1,7 +1,5 @@
 """The form in which a pasted list is checked: each doubt with who could be meant, and a table of who sits where."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.terms.reading import read_terms

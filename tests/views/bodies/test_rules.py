@@ -1,7 +1,5 @@
 """The list of rules is worked out from the terms of reference, whatever their source."""
 
-from __future__ import annotations
-
 import copy
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Setting a body up asks for what only the body knows, and has filled in the rest."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """The terms of reference as a member reads them: every clause in its order, with how doubtful words are read."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

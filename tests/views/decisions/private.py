@@ -1,7 +1,5 @@
 """Render a private message as its recipient reads it."""
 
-from __future__ import annotations
-
 from bot.text import words
 from bot.views.messages import RENDER
 from tests.support.views.reading import buttons, read

@@ -1,7 +1,5 @@
 """Sample data for a decision that seeks consensus first, under terms that also allow a block."""
 
-from __future__ import annotations
-
 import dataclasses
 
 from bot.demo.simulator.blocks.surfaces import check_message

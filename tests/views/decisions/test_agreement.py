@@ -1,7 +1,5 @@
 """Agreement is sought first: what is shown while it is, and once it was found or not."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.demo.simulator.blocks.surfaces import check_message

@@ -1,7 +1,5 @@
 """The vote card in each of its states. It never shows how anyone voted before the rules allow it."""
 
-from __future__ import annotations
-
 import dataclasses
 
 import pytest

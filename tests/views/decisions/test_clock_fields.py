@@ -1,7 +1,5 @@
 """In the nights in which clocks change the form asks which time is meant, or says which are the nearest."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.demo.simulator.blocks.surfaces import check_view

@@ -1,7 +1,5 @@
 """What is shown around a vote: agreement sought first, statements, the casting vote, votes taken down, urgency."""
 
-from __future__ import annotations
-
 import dataclasses
 
 import pytest

@@ -1,7 +1,5 @@
 """Who declared an interest, and what was ruled on it, stands wherever a decision is judged; what it is stands nowhere."""
 
-from __future__ import annotations
-
 import dataclasses
 
 import pytest

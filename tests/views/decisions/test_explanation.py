@@ -1,7 +1,5 @@
 """The explanation of a result, on its page and in the terminal."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.rules.terms.reading import read_terms

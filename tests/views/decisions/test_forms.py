@@ -1,7 +1,5 @@
 """The forms ask one thing a field, say what sending them does, and never offer what could only be refused."""
 
-from __future__ import annotations
-
 import dataclasses
 from datetime import datetime
 

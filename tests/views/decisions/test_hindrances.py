@@ -1,7 +1,5 @@
 """What stands in the way of a closed decision is said wherever it is shown or asked about, and nothing is asked then."""
 
-from __future__ import annotations
-
 import dataclasses
 
 import pytest

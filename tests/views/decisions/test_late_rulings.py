@@ -1,7 +1,5 @@
 """What is said where nobody had ruled on a declared conflict when the vote closed."""
 
-from __future__ import annotations
-
 import dataclasses
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """The private messages: each says what happened, what it means and what can be done, in a few plain sentences."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

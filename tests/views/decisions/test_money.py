@@ -1,7 +1,5 @@
 """That a decision commits money: said from “What is still needed?”, and told wherever the decision is shown."""
 
-from __future__ import annotations
-
 import dataclasses
 
 import pytest

@@ -1,7 +1,5 @@
 """What Slack shows on a locked phone, or over a shared screen, is a message's top-level text: no choice stands there."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.record import Choice

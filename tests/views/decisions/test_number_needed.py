@@ -1,7 +1,5 @@
 """The card and the result say why a number is needed, and the card names only the cover that the terms allow."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

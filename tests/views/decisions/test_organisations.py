@@ -1,7 +1,5 @@
 """Where one vote is an organisation's, organisations are counted, and nobody without a vote is said to owe one."""
 
-from __future__ import annotations
-
 import dataclasses
 
 import pytest

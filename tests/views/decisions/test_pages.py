@@ -1,7 +1,5 @@
 """The pages on which people read where a decision stands, and what waits for them."""
 
-from __future__ import annotations
-
 from bot.demo.simulator.blocks.surfaces import check_message
 from bot.views.decisions.log import register
 from storage.facts import DecisionState

@@ -1,7 +1,5 @@
 """The financial log says which statuses may be paid, by how they start. That must hold for every status."""
 
-from __future__ import annotations
-
 from dataclasses import fields, replace
 from itertools import combinations, product
 from types import SimpleNamespace

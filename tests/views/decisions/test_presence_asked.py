@@ -1,7 +1,5 @@
 """A member gave a proxy, and somebody else noted them as being there: they are asked, and all read what it waits for."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

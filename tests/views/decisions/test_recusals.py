@@ -1,7 +1,5 @@
 """Who may not vote because of a conflict, who may instead, and what those hear whose vote nobody casts any more."""
 
-from __future__ import annotations
-
 import dataclasses
 
 import pytest

@@ -1,7 +1,5 @@
 """A result explains itself: how it ended, why, how each seat voted, who was not counted, and what happens next."""
 
-from __future__ import annotations
-
 import dataclasses
 from dataclasses import replace
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """What the terms say of changing and showing votes is what a card, a receipt and a page say."""
 
-from __future__ import annotations
-
 import dataclasses
 from datetime import datetime, timedelta
 

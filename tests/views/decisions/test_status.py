@@ -1,7 +1,5 @@
 """A decision's one status, for each row of the manual's table, and the words and codes that follow from it."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """A new state or condition of a decision fails here until each place that has to know of it does."""
 
-from __future__ import annotations
-
 import ast
 import inspect
 import textwrap

@@ -1,7 +1,5 @@
 """What one person decided alone is told as that, in the channel and to every member, and never as a vote."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.facts.findings import Outcome, Result, Waiting

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from tests.support.views import (
     acting_briefs,
     action_briefs,

@@ -1,7 +1,5 @@
 """The request to agree an agenda and the reminder both list its items."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

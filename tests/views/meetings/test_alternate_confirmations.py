@@ -1,7 +1,5 @@
 """Somebody acts for a member who had not named them: the member is asked, the channel told, and the record says it."""
 
-from __future__ import annotations
-
 import dataclasses
 
 import pytest

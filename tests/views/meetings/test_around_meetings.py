@@ -1,7 +1,5 @@
 """What goes on around a meeting, as people read it: moved days, guests, nil returns, absent members, copies of minutes."""
 
-from __future__ import annotations
-
 import dataclasses
 
 import pytest

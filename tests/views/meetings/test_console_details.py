@@ -1,7 +1,5 @@
 """Details on "Run meeting" and the Agenda page: presenters, matters arising and a change to an agreed agenda."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.services.console.steps import Stage

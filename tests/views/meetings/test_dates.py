@@ -1,7 +1,5 @@
 """The proposed dates in Slack: each says why it is that day, and a button that opens the form with it."""
 
-from __future__ import annotations
-
 import dataclasses
 import re
 from datetime import date

@@ -1,7 +1,5 @@
 """The line that a safeguard stops before is named, whatever kind of item it is."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.services.agenda.sub_items import Extent

@@ -1,7 +1,5 @@
 """A link that people enter can be followed wherever a meeting is shown; nothing else of their words is one."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 

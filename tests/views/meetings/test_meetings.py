@@ -1,7 +1,5 @@
 """A meeting's notice, panel, forms, agenda and minutes: what they say, and that Slack takes every one of them."""
 
-from __future__ import annotations
-
 import dataclasses
 
 import pytest

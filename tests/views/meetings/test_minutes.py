@@ -1,7 +1,5 @@
 """Minutes: what cannot be taken back is asked about first, and what was ratified stands in them with its sum."""
 
-from __future__ import annotations
-
 import dataclasses
 from datetime import timedelta
 

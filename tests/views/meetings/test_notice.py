@@ -1,7 +1,5 @@
 """The meeting notice, and the layout that all messages about a meeting share."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """The lists of what a secretary's own file must leave out."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

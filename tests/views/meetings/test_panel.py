@@ -1,7 +1,5 @@
 """The panel from which everybody at a meeting reads where it stands."""
 
-from __future__ import annotations
-
 import dataclasses
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Running a meeting: who is here, by name, and a meeting that nobody began."""
 
-from __future__ import annotations
-
 import dataclasses
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """The day before a meeting: one message with its time, place and agenda, and the question about conflicts."""
 
-from __future__ import annotations
-
 import dataclasses
 
 import pytest

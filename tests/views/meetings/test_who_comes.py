@@ -1,7 +1,5 @@
 """Who comes to a meeting and who is there, as people read it: by name, and in what the quorum counts."""
 
-from __future__ import annotations
-
 import dataclasses
 
 import pytest

@@ -1,7 +1,5 @@
 """The minutes say each thing once, where a clerk would put it, and claim only what the record shows."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """The note that goes with a secretary's own minutes."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """Agenda, pack, minutes and the note of a meeting, as trees of words."""
 
-from __future__ import annotations
-
 import dataclasses
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Minutes, summaries and explanations don't take a plan, or a gap in the record, for what happened."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """An item reads in the order in which things happened, and Part I has only the interests that were declared openly."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

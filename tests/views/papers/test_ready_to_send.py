@@ -1,7 +1,5 @@
 """What a secretary would otherwise change by hand before sending a document."""
 
-from __future__ import annotations
-
 import io
 from dataclasses import replace
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """An item with nothing entered has no time, so the minutes don't guess who was there for it."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """A decision that needs a seconder: one tap while it waits, and what became of it afterwards."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.views import briefs as b

@@ -1,7 +1,5 @@
 """The result of a practice vote reads as a real one would."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.views.decisions.private import as_read

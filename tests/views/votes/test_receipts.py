@@ -1,7 +1,5 @@
 """A receipt says what is recorded, in what right, whether it counts, and how to change it."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 import pytest

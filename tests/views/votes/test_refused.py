@@ -1,7 +1,5 @@
 """A refusal calls people by name and its reader "you", and offers the button that does what can be done instead."""
 
-from __future__ import annotations
-
 import dataclasses
 
 import pytest

@@ -1,7 +1,5 @@
 """Whoever rules on a conflict reads what the ruling does; remotely nobody is asked to leave a room."""
 
-from __future__ import annotations
-
 import dataclasses
 
 import pytest

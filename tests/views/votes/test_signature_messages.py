@@ -1,7 +1,5 @@
 """The messages about a signature, a ratification and a withdrawal."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

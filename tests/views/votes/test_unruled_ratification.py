@@ -1,7 +1,5 @@
 """What is said where the answer of a ratifying meeting hangs on a ruling on a declared conflict."""
 
-from __future__ import annotations
-
 import dataclasses
 
 import pytest

@@ -1,7 +1,5 @@
 """Vote details: the reader's own vote first, then their tools, then each fact under its label."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

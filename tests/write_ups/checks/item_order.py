@@ -1,7 +1,5 @@
 """People come and go, and a write-up enters the items in any order. The secretary answers truthfully."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, replace
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """The unrelated motions under each item are entered in the opposite order."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.rules.facts.findings import Finding

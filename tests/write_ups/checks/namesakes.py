@@ -1,7 +1,5 @@
 """Every item has one title and every motion one wording, and people answer that they are different."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from tests.write_ups.comparing import Differences, compare_plays

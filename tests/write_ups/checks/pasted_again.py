@@ -1,7 +1,5 @@
 """The final agenda is pasted after members have acted on it, with new numbers, some new wording and perhaps a gap."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial, update_wrapper
 from random import Random

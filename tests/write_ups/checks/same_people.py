@@ -4,8 +4,6 @@ The same hands are entered as a ratification and as a motion. Each is compared w
 fault that they share is found too.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import Any

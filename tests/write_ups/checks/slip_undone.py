@@ -1,7 +1,5 @@
 """The secretary makes a slip by the time of the first motion, and undoes it before anyone is sent it."""
 
-from __future__ import annotations
-
 import tempfile
 from collections import Counter
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Every item becomes a sub-item, with its interest, proxy votes and confidentiality on the heading."""
 
-from __future__ import annotations
-
 from tests.write_ups.comparing import Differences, compare_plays
 from tests.write_ups.player import Player
 from tests.write_ups.stories import Business, Story

@@ -1,7 +1,5 @@
 """The screens and the record have the people who were in the room, on a ratification as on a motion."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.tiers import in_long_tier

@@ -1,7 +1,5 @@
 """A few stories for CI. `python -m tests.write_ups sub_items` plays more."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.tiers import in_long_tier

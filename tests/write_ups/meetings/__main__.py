@@ -1,7 +1,5 @@
 """Play the five meetings, and print how much of each is recorded truthfully: `python -m tests.write_ups.meetings`."""
 
-from __future__ import annotations
-
 import argparse
 import asyncio
 import logging

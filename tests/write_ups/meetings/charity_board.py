@@ -1,7 +1,5 @@
 """D. A charity board. 9 of 12 are present, the agenda is agreed, and the Development Manager is absent."""
 
-from __future__ import annotations
-
 from datetime import date, datetime
 
 from bot.services.agenda.adding_items import AgreeAgenda, agree_agenda

@@ -1,7 +1,5 @@
 """The terms and members of the sample committees. Every name is invented."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from bot.terms.reading import read_terms_data

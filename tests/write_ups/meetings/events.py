@@ -1,7 +1,5 @@
 """What happened at a meeting, and the checks that find it in the record."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from enum import StrEnum
 from typing import Any

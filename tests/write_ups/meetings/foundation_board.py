@@ -1,7 +1,5 @@
 """E. A foundation board, online. Its quorum is 5, and its last draft minutes were circulated outside Quorate."""
 
-from __future__ import annotations
-
 from datetime import date, datetime
 
 from tests.write_ups.meetings.committees import ANN, BEN, CAT, DAN, JON, NAMES, SMALL, fill_seats

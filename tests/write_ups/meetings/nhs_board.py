@@ -1,7 +1,5 @@
 """B. An NHS board. Its date is in Quorate, but its agenda is not. 7 of 12 are present."""
 
-from __future__ import annotations
-
 from datetime import date, datetime
 
 from bot.services.meetings.agenda_editing import AddItems, add_items

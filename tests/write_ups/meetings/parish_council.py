@@ -1,7 +1,5 @@
 """A. A parish council: nine seats, two vacant, a quorum of 3, and six present at first."""
 
-from __future__ import annotations
-
 from datetime import date, datetime
 
 from tests.write_ups.meetings.committees import ANN, BEN, CAT, DAN, EVE, FAY, GUS, HAL, SMALL, SMALL_SEATS, fill_seats

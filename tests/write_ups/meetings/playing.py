@@ -1,7 +1,5 @@
 """Set up a sample committee in the Slack simulator, and play its meeting live or two days later."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta

@@ -1,7 +1,5 @@
 """Read a meeting's minutes, registers and financial log from the documents that the secretary would download."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any

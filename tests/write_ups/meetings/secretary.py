@@ -1,7 +1,5 @@
 """Drive "Run meeting" as the secretary, and count her taps: one for a button, tick or field, and two for a menu."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from bot.services.results.earlier_matters import FIELD_PREFIX

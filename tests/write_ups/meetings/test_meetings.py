@@ -1,7 +1,5 @@
 """The five meetings are recorded truthfully by the secretary alone, and the same live as two days later."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.write_ups.meetings.events import Label

@@ -1,7 +1,5 @@
 """C. A health and wellbeing board: the opening items and one later item."""
 
-from __future__ import annotations
-
 from datetime import date, datetime
 
 from tests.write_ups.meetings.committees import (

@@ -1,7 +1,5 @@
 """Enter a story's people and hands through the services, using only the lines that "Run meeting" offers."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from datetime import UTC, datetime, timedelta
 from functools import cache, partial

@@ -1,7 +1,5 @@
 """What a story's people amount to under the terms of reference. The reference model does the arithmetic."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 
 from tests.model.counting import FOR, PCPG_ORGANISATIONS, PMG, Roll, count_vote, is_quorate

@@ -1,7 +1,5 @@
 """Read the names and figures out of a story's minutes, as printed."""
 
-from __future__ import annotations
-
 import re
 
 from tests.model.counting import ABSTAIN, AGAINST, FOR

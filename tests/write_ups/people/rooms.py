@@ -1,7 +1,5 @@
 """Plain descriptions of who came to a meeting and how they voted. Nothing here uses Quorate."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field, replace
 from random import Random
 from typing import Literal

@@ -1,7 +1,5 @@
 """The live checks, which send samples through the app's own delivery code, and then remove only what they posted."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import math

@@ -1,7 +1,5 @@
 """Find the self-test's channel, run the live checks, clean up whatever happens, and print what is left to check."""
 
-from __future__ import annotations
-
 import asyncio
 import platform
 import re

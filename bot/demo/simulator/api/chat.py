@@ -1,7 +1,5 @@
 """The `chat.*`, `views.*` and `blocks.validate` methods, for messages, modals and the Home tab."""
 
-from __future__ import annotations
-
 import json
 import re
 from typing import Any

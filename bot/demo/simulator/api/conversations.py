@@ -1,7 +1,5 @@
 """The methods for channels, direct messages, users and files."""
 
-from __future__ import annotations
-
 import math
 from bisect import bisect_left, bisect_right
 from collections.abc import Sequence

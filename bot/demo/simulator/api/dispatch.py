@@ -1,7 +1,5 @@
 """Dispatch Web API calls, posts to a `response_url` and file transfers, with their checks and injected faults."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import math

@@ -1,7 +1,5 @@
 """The registry of Web API methods, with the parsing of arguments, the context and the pagination that they share."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Validators for JSON values, and for Block Kit's rich text, buttons, menus and inputs."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any

@@ -1,7 +1,5 @@
 """Validate messages, modals and the Home tab against Slack's limits, and add what Slack adds to its own copy."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

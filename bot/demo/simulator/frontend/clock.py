@@ -1,7 +1,5 @@
 """Read and move the bot's clock, wait for its scheduled work, and push the changes to open browser pages."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from collections.abc import Awaitable, Callable, Iterable

@@ -1,7 +1,5 @@
 """The demo's guide and its short tours, which show the next step and can act for the other members."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from collections.abc import Callable, Mapping, Sequence

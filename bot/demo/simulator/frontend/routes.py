@@ -1,7 +1,5 @@
 """JSON routes through which the browser page and the tests act as a user of the simulated workspace."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The timeline page: what the app sent, when, to whom and why, with routes to run the clock forward."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any

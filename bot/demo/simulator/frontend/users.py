@@ -1,7 +1,5 @@
 """Act as a simulated user, from the browser page or from a test: messages, buttons, commands and forms."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field
 from typing import Any

@@ -1,7 +1,5 @@
 """A log of the API calls that the simulator accepted or refused, used to count lost and duplicate messages."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable
 from dataclasses import asdict, dataclass, field, replace

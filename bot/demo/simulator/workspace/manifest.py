@@ -1,7 +1,5 @@
 """Read the scopes, events, commands and features that the app's manifest enables."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from fnmatch import fnmatchcase

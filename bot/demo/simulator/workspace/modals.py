@@ -1,7 +1,5 @@
 """Track each user's modals and Home tab, and convert and validate what they enter as Slack's client does."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field
 from decimal import Decimal, InvalidOperation

@@ -1,7 +1,5 @@
 """Issue and redeem trigger IDs (one use in three seconds) and response URLs (five uses in half an hour)."""
 
-from __future__ import annotations
-
 import secrets
 from collections import OrderedDict
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """The simulated workspace's people, channels, messages and files, the operations on them, and its initial file."""
 
-from __future__ import annotations
-
 import mimetypes
 import time
 from bisect import bisect_left, bisect_right, insort

@@ -1,7 +1,5 @@
 """Join wrapped lines into paragraphs, remove running heads and page numbers, and read tables."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The paragraph that every format is read into, its bullets, numbers and symbols, and the limits on a document."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from dataclasses import dataclass, replace

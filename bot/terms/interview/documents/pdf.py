@@ -1,7 +1,5 @@
 """Read a PDF into paragraphs, with its tables and columns, and report what is doubtful about each page."""
 
-from __future__ import annotations
-
 import io
 import re
 from collections import Counter, defaultdict

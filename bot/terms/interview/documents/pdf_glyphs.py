@@ -4,8 +4,6 @@ Lines are collected so that crossed-out text can be left out. The few instructio
 wrong are corrected here.
 """
 
-from __future__ import annotations
-
 import io
 import logging
 import math

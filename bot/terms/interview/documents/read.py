@@ -4,8 +4,6 @@ The reader quotes faithfully or warns. Tick boxes and raised digits stay in the 
 caveat. It does not notice white text, or text hidden under a shape.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import re

@@ -1,7 +1,5 @@
 """Group a document's sentences into clauses, and find those about a topic by English keywords."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Turn paragraphs into sentences, each with its clause number, heading and lead-in."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable

@@ -3,8 +3,6 @@
 No Markdown parser is used, because pasted text is seldom valid Markdown.
 """
 
-from __future__ import annotations
-
 import html
 import re
 from dataclasses import replace

@@ -3,8 +3,6 @@
 python-docx drops automatic numbers and tracked insertions, and docx2python keeps crossed-out text, so neither is used.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """The process that `read_in_background` starts. It reads a file from standard input, and writes JSON or a refusal."""
 
-from __future__ import annotations
-
 import os
 import resource
 import sys

@@ -1,7 +1,5 @@
 """Gather the evidence for every rule from a document's sentences, and notice what the interview can't express."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 

@@ -1,7 +1,5 @@
 """Put each sentence of a document into a plain form with its context, and learn what it calls its own committee."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections import Counter

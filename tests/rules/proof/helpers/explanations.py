@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.rules.terms.reading import TermsError, read_terms
 from tests.support.rules.proof.primitives import FRANCHISES, MAJORITIES, QUORUMS
 from tests.support.rules.proof.small import body

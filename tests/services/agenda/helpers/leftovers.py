@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.meetings.calling import CallMeeting, call_meeting
 from storage.facts import ItemKind, ItemState
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, not_agreed, partners

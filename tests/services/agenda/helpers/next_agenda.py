@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from storage.facts import ItemKind, ItemState
 from tests.support.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, agree, look
 

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.services.agenda.adding_items import AddMissingItem, add_missing_item

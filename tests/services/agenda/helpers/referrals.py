@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.console.commands import SetProgress, change_progress
 from bot.services.console.steps import Stage
 from bot.services.meetings.running import SettleItem, settle_item

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.rules.facts.record import Choice
 from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.meetings.chairing import Begin, begin

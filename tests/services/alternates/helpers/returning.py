@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.alternates.at_meetings import AnswerReturn, AskToReturn, answer_return, ask_to_return
 from tests.services.mandate_acts import sit
 from tests.support.services.alternates.naming import answer, meeting, name

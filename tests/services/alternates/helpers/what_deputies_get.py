@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.duties.home import HomeQuery, home_of
 from bot.text import words
 from bot.views.duties.home import home

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 PCPG = {
     "county": "Rhondda",
     "health_board": "Cwm Taf",

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.participants.body_roles import as_written
 from bot.terms.reading import read_terms_data
 from tests.support.services.bodies.boards import (

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.checks.fields import FieldErrors
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.drafts import ChooseTerms, FillBlanks, StartDraft, choose_terms, fill_blanks, start_draft

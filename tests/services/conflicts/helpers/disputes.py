@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.rules.facts.record import Choice
 from tests.support.services.votes.recording import takes_down
 

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from tests.support.services.meeting_world import LEAD, called, matters

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.recording import RecordInterest, record_interest
 from tests.support.services.meeting_world import gathered, matters

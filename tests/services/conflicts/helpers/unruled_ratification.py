@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from tests.services.conflicts.helpers.late_rulings import OTHERS
 
 SIX = ("dental", *OTHERS[:5])

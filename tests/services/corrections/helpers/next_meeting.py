@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.handlers.core.meeting_answers import approve_and_store

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.corrections.drafts import AcceptObjection, accept_objection
 from bot.services.meetings.motions import record_show_of_hands
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.agenda.adding_items import AgreeAgenda, agree_agenda
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from tests.services.meetings.helpers.ratification_interests import records

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.meetings.helpers.ratification_interests import records
 from tests.services.meetings.helpers.ratification_roll import carry, convene, give_proxies

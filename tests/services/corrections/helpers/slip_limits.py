@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.corrections.drafts import DraftWording, draft_wording
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import SECRETARY

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.rules.facts.record import Choice
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from tests.support.services.corrections.correcting import LEAD

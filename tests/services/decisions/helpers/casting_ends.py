@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.decisions.casting_vote import DeclineCastingVote, decline_casting_vote
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from tests.support.services.world import SECRETARY

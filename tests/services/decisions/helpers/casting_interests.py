@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.rules.facts.record import Choice
 from tests.support.services.conflicts.conflicts import declare
 from tests.support.services.deciding import adopt, casting_terms

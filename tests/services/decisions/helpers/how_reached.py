@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.registers.financial_log import financial_log
 from bot.services.registers.registers import registers
 from bot.services.registers.scope import Asked

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.participants.meeting_facts import ItemQuery
 from tests.support.services import meeting_world as m
 from tests.support.services.past_meeting_world import write_up

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.results.status import read_status
 from bot.text import words
 from bot.views.decisions.same_matter import render_question

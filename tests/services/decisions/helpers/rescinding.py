@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.rules.facts.record import Choice
 from tests.support.services.decisions.spending import (
     finish,

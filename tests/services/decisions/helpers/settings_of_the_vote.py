@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import copy
 
 from tests.support.services.world import MEETING, World, terms_data

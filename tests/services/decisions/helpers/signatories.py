@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from tests.services.bodies.helpers.appointing import give
 from tests.support.services.world import OTHER, PEOPLE
 

@@ -1,7 +1,5 @@
 """The private addresses under which people subscribe to a calendar."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

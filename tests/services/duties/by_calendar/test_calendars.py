@@ -1,7 +1,5 @@
 """The calendar of a member and of a body, and the private addresses under which people subscribe to them."""
 
-from __future__ import annotations
-
 from datetime import date, datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """What is late is said again every two weeks until it is done, where the terms want that."""
 
-from __future__ import annotations
-
 from calendar import MONDAY
 from datetime import date
 

@@ -1,7 +1,5 @@
 """Years count from the day on which the terms were agreed; what is late stays, through every change of the terms."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime, timedelta
 
 from bot.services.bodies.terms import BringIntoForce, NewVersion, add_version

@@ -1,7 +1,5 @@
 """Business that only a meeting can agree goes on the last ordinary agenda before it is due, and ends when agreed."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime, timedelta
 
 import pytest

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.duties.home import HomeQuery, home_of
 from tests.support.services.world import PEOPLE
 

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.duties.marking_done import SayDutyDone, say_duty_done
 
 

@@ -1,7 +1,5 @@
 """What an old reminder says of a duty once nothing is asked any more: what became of it, and who did it."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """What nobody did stays on the list, in one line a kind, until somebody says what became of it."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """A meeting that nobody began is chased; and a body that never meets hears of it once."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """What was decided urgently is signed the same day: asked at once, again within hours, and then its decider hears."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
 

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.imports.record_imports import TakeEarlier, take_earlier
 from tests.support.services.world import SECRETARY
 

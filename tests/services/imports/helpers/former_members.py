@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.rules.terms.reading import read_terms
 from bot.services.imports.member_lists import read_roster
 from storage.facts import Person

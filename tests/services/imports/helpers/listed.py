@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.imports.rosters import Part
 from bot.services.setup.drafts import DraftSaved
 from bot.services.setup.member_lists import ListQuery, TakeList, TickVoters, listed, take_list, tick_voters

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import pytest
 
 from bot.rules.terms.reading import read_terms

@@ -1,4 +1,2 @@
-from __future__ import annotations
-
 TITLE = "Funding request"
 MOTION = {"title": "Scanner", "text": "That we borrow a scanner.", "can_ask": True}

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.rules.facts.record import Ruling
 from bot.services.checks.fields import FieldErrors
 from bot.services.decisions.opening import AnswerMatterQuestion, answer_matter_question

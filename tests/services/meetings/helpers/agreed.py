@@ -1,6 +1,3 @@
-from __future__ import annotations
-
-
 def remove_consensus(terms):
     del terms["consensus"]
     for reading in terms["readings"]:

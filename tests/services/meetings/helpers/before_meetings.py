@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, declare_on_item

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.rules.facts.record import Choice
 from bot.services.meetings.chairing import Preside, preside
 from tests.support.services.meeting_world import close, put

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import GiveStandingProxy, give_standing_proxy
 from bot.services.meetings.attendance import NoteOthers, note_others

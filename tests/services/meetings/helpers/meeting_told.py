@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.text import words
 from bot.views.minutes.minutes import minutes_blocks

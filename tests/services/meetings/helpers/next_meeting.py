@@ -1,6 +1,3 @@
-from __future__ import annotations
-
-
 async def drawn(world, decision):
     """How often the result was asked for."""
     (result,) = [one for one in await world.parcels("result") if one["decision"] == decision]

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.meetings.ratification import Ratify, ratify
 from storage.facts import ItemKind
 from tests.support.services.meeting_world import LEAD, look

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import SEATS, terms_data
 

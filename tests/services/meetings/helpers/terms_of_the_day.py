@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from copy import deepcopy
 
 from bot.services.bodies.appointments import Appoint, appoint

@@ -1,3 +1,1 @@
-from __future__ import annotations
-
 VETO = {"veto": True, "within_days": 10}

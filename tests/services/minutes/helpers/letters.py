@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import asyncio
 
 from bot.delivery.mail_server import MailServer

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.delivery.files import can_make, issue, make_file

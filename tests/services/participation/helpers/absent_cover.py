@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.votes.proxies import AnswerProxy, answer_proxy
 from tests.services.meetings.helpers.proxy_holder_apologies import HOLDER
 from tests.support.services.participation.deputies import go_away

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.alternates.applied_mandates import BeginMandates, begun_since
 from bot.services.deadlines.cover_periods import update_cover
 from bot.text import words

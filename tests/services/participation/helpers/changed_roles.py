@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from tests.services.participation.inbox import Inbox
 from tests.support.services.world import PEOPLE
 

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import io
 
 from bot.evidence.bundle import Export, export

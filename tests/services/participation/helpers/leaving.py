@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import OTHER, SECRETARY

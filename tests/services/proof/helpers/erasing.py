@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from sqlalchemy import Text, select, type_coerce
 
 from bot.services.bodies.erasure import Erase, erase

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.bodies.publishing import SetPublic, set_public
 from tests.support.services.world import SECRETARY
 

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.meetings.attendance import NoteOthers, note_others
 from tests.support.services.meeting_world import LEAD
 

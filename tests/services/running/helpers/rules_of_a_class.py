@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from copy import deepcopy
 
 from tests.support.services.deciding import adopt

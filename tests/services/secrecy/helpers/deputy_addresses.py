@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.bodies.profiles import add_outside_person
 from bot.services.web.deputy_addresses import (
     AnswerAddressCheck,

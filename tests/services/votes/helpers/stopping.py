@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.petitions.supporting import AskToStop, ask_to_stop
 from tests.services.votes.helpers.seconding import opened, proposes, seconds
 from tests.support.services.residents import RESIDENTS, residents

@@ -1,3 +1,1 @@
-from __future__ import annotations
-
 LEAD, DEPUTY, GP, SECRETARY = "Carys Llewellyn", "Bethan Rowlands", "Dr Rhodri Pugh", "Mair Hopkin"

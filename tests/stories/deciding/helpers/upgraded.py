@@ -1,7 +1,5 @@
 """Run the bot in a simulated workspace, on the upgraded database of a release."""
 
-from __future__ import annotations
-
 from contextlib import asynccontextmanager
 from datetime import timedelta
 from functools import partial

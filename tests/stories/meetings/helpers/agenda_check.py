@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from tests.stories.meetings.helpers.long_agenda import open_screen
 from tests.support.stories.agenda_check import keep_declarations
 from tests.support.stories.meetings.running import SECRETARY

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from datetime import timedelta
 
 from tests.stories.meetings.helpers.late_show_of_hands import start_late

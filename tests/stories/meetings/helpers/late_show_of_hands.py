@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from datetime import datetime
 from unittest.mock import patch
 

@@ -1,7 +1,5 @@
 """Build small Word files and PDFs, and summarise what is read from them."""
 
-from __future__ import annotations
-
 import io
 from zipfile import ZIP_DEFLATED, ZipFile
 

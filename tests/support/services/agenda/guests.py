@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_slack_response import AsyncSlackResponse
 

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.agenda.papers import AddPaper, SendPapers, add_paper, send_papers
 from tests.support.services.world import SECRETARY
 

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.meetings.attendance import NoteActing, note_acting
 from tests.support.services.meeting_world import LEAD
 from tests.support.services.world import COLLEAGUE

@@ -1,7 +1,5 @@
 """Helpers for tests that name a standing alternate or give a standing proxy."""
 
-from __future__ import annotations
-
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
 from bot.services.alternates.mandates import (
     GiveStandingProxy,

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.setup.activation import AnswerDraft, Approval, answer_draft, stamp_of
 from bot.terms.interview.terms import build_cases, list_checks
 from storage.facts import Draft

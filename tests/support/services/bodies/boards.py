@@ -1,7 +1,5 @@
 """Boards on the supplied models, and the steps of electing their officers."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.services.bodies.appointments import Appoint, settle

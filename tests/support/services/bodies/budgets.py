@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.decisions.budgets import BudgetsQuery, EnterBudget, budgets_shown, enter_budget
 from tests.support.services.world import PEOPLE, SEATS, SECRETARY
 

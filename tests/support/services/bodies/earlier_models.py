@@ -1,7 +1,5 @@
 """Let made-up terms stand for a model that an earlier release supplied."""
 
-from __future__ import annotations
-
 from bot.services.setup import terms_updates
 from bot.terms.released_models import hash_model
 

@@ -1,7 +1,5 @@
 """Helpers that take a new body's draft to the point where it can be sent for activation."""
 
-from __future__ import annotations
-
 from bot.services.setup.drafts import (
     ChooseTerms,
     DraftSaved,

@@ -1,7 +1,5 @@
 """A draft whose rules come from an interview. `do` runs a service, like `World.do`."""
 
-from __future__ import annotations
-
 from functools import cache
 
 from bot.services.setup.activation import DraftSubmitted, SubmitDraft, keep_role_ids, submit_draft

@@ -1,7 +1,5 @@
 """Enter a departure or an appointment after its day, and close a vote that it affects."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.services.bodies.appointments import EndAppointment

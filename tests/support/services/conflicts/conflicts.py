@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.declaring_and_ruling import (
     DeclareConflict,

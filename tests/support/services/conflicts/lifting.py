@@ -1,7 +1,5 @@
 """Bar a member at a cluster meeting, and try to lift the bar."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.rules.facts.record import Ruling

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.conflicts.recording import RecordVoteInterest, record_vote_interest
 from tests.support.services.meetings.proxy_world import GP
 from tests.support.services.world import SECRETARY

@@ -1,7 +1,5 @@
 """A cluster meeting that is ready to be corrected. Spending needs 9 of its 12 members, and a signature."""
 
-from __future__ import annotations
-
 from bot.rules.facts.record import Choice
 from bot.services.briefs.corrections import CorrectingQuery, read_correcting
 from bot.services.corrections.confirming import AnswerCorrections, answer_corrections

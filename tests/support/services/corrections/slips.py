@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.support.services.corrections.correcting import TEN
 from tests.support.services.meeting_world import gathered

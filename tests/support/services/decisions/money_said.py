@@ -1,7 +1,5 @@
 """Helpers for tests in which a member flags that an ordinary decision involves spending."""
 
-from __future__ import annotations
-
 from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.decisions.spending_flags import SayMoney, say_money
 from tests.support.services.world import PEOPLE

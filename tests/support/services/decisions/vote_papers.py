@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.agenda.papers import CheckedFile
 from bot.services.briefs.papers import VotePapersQuery, read_vote_papers
 from bot.services.conflicts.declaring_and_ruling import DeclareConflict, declare_conflict

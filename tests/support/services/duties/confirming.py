@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 FILL = {
     "county": "Cwm Taf",
     "health_board": "The Health Board",

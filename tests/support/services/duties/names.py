@@ -3,8 +3,6 @@
 Add a new duty here. A test then reports the messages and buttons that it still needs.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from bot.rules.schema.calendar import CALENDAR_DUTIES, OWN

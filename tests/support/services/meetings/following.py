@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.ratification import PromptRatification, Ratify, prompt_ratification, ratify
 from tests.support.services.world import PEOPLE, SEATS, SIGNATORY

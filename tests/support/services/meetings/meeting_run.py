@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.briefs.explanation import ExplainQuery, VerifyQuery, explain, verify
 from tests.support.services.meeting_world import LEAD
 

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from tests.support.services.world import MEETING, PEOPLE, SECRETARY, terms_data
 
 CHAIR, VICE_CHAIR = PEOPLE["lead"], PEOPLE["gp"]

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.meetings.rescheduling import MoveMeeting, move_meeting
 from tests.support.services.meeting_world import LEAD
 

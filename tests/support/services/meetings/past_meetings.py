@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.handlers.core.meeting_answers import approve_and_store, send_and_store
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from tests.support.services.alternates.naming import answer, lodge
 from tests.support.services.meeting_world import gathered, put
 from tests.support.services.world import SEATS

@@ -1,7 +1,5 @@
 """A cluster meeting with two items, which the dentist will miss."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.services.agenda.items import enter_item, set_title

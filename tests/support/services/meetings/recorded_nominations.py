@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.corrections.late_entries import answer_sending_and_release
 from bot.services.meetings.alternate_confirmations import AnswerSending
 from bot.services.meetings.attendance import NoteOthers, note_others

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.rules.facts.record import Ruling
 from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.meetings.attendance import NoteActing, note_acting

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.rules.facts.record import Choice
 from bot.services.meetings.motions import record_count
 from bot.services.votes.show_of_hands import MISSING_FIELD, HandsQuery, RecordCount, find_count_form, find_show_of_hands

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.handlers.core.meeting_answers import add_action_and_store, change_action_and_store
 from bot.services.minutes.actions import (
     AddAction,

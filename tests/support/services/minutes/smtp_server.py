@@ -1,7 +1,5 @@
 """A local SMTP server that accepts emails, refuses them, or disconnects after accepting one."""
 
-from __future__ import annotations
-
 import asyncio
 from base64 import b64decode
 from collections.abc import AsyncIterator

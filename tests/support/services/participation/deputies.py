@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.meetings.absences import ReportAbsence, report_absence
 from bot.services.meetings.officer_cover import EndCoverAsOfficer, RecordAbsence, end_cover_as_officer, record_absence

@@ -1,7 +1,5 @@
 """Two deputies carry and ratify some spending in a cluster, although neither member asked for cover."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.rules.facts.findings import Result

@@ -1,7 +1,5 @@
 """Set up the same business as a vote between meetings, a motion, an agenda item or a ratification."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from bot.rules.facts.record import Ruling

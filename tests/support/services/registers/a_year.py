@@ -1,7 +1,5 @@
 """A scenario of a cluster's autumn: several kinds of decision, spending, interests and a ratification."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Ruling

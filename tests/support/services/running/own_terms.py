@@ -1,7 +1,5 @@
 """Helpers for testing a cluster whose terms have more rules than the shipped ones."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 
 from bot.jobs.periodic import sweep

@@ -1,7 +1,5 @@
 """A few months of two committees, played with whichever confidential content is given."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 

@@ -1,7 +1,5 @@
 """Collect, as comparable text, everything visible to people who may not read confidential business."""
 
-from __future__ import annotations
-
 import json
 import re
 from dataclasses import dataclass, field, is_dataclass

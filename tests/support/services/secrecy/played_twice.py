@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from tests.support.services.secrecy.months import Secrets
 
 ZEBRA = Secrets(word="Zebra", pounds=17_350, optional_cost="17,351", actions=3)

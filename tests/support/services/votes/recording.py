@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.rules.facts.record import Choice
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
 from bot.services.votes.recorded_votes import RecordVote, record_vote

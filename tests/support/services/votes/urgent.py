@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.rules.facts.record import Channel
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from tests.support.services.world import PEOPLE

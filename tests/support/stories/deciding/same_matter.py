@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 QUESTION = "Is this the same matter?"
 
 

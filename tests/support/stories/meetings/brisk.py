@@ -1,7 +1,5 @@
 """Plays a brisk meeting of twelve against a simulator that enforces Slack's limit for each method."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 from collections import Counter

@@ -1,7 +1,5 @@
 """Start the cluster's next meeting with some imported actions open."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from bot.services.imports.record_imports import EarlierTaken, TakeEarlier, take_earlier

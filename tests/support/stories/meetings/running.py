@@ -1,7 +1,5 @@
 """Helpers for calling, starting and running a meeting in a story."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from tests.support.simulated import hand_in
 from tests.support.stories.meetings.running import LEAD, SECRETARY, begun, console
 from tests.support.writers.uploaded import make_word

@@ -1,7 +1,5 @@
 """Sample data for the second person's check of rules from an interview, and for the rules left to people."""
 
-from __future__ import annotations
-
 from bot.services.setup.activation import Difference
 from bot.terms.interview.screen import Quote
 from bot.terms.interview.terms import Check, Pair

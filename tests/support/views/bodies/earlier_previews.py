@@ -1,7 +1,5 @@
 """Sample previews of a workbook of earlier records, for the gallery."""
 
-from __future__ import annotations
-
 from datetime import date
 from types import SimpleNamespace
 

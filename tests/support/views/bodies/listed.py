@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from storage.facts import Person
 from tests.support.services.world import TEAM
 

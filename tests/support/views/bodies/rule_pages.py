@@ -1,7 +1,5 @@
 """Samples of "Your rules", its forms, and the request to confirm a rule. `own` is in every user-supplied field."""
 
-from __future__ import annotations
-
 from bot.rules.editing.edit import TOPICS, Written, edit_rule, list_questions
 from bot.rules.terms.reading import read_terms
 from bot.services.briefs.decision import UncheckedBrief

@@ -1,7 +1,5 @@
 """Sample data for what accompanies a meeting: moves, shared views, invitations, absences and copies."""
 
-from __future__ import annotations
-
 import dataclasses
 from datetime import date, timedelta
 

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import dataclasses
 
 from bot.services.briefs.meeting_lists import NamedMeeting

@@ -1,7 +1,5 @@
 """Sample data for each step of "Run meeting"."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 from itertools import cycle

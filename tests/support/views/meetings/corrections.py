@@ -1,7 +1,5 @@
 """Sample data for "Correct minutes", and each of its screens."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.rules.facts.findings import Outcome, Result

@@ -1,7 +1,5 @@
 """Sample data for a meeting in each of its states."""
 
-from __future__ import annotations
-
 import dataclasses
 from datetime import UTC, date, datetime
 

@@ -1,7 +1,5 @@
 """Samples of the screens for a secretary's own file of minutes, with `own` wherever someone types."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from bot.services.briefs.stored_minutes import FileBrief

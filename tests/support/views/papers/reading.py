@@ -1,7 +1,5 @@
 """Convert a document to text, with a line for each heading, paragraph, bullet and table row."""
 
-from __future__ import annotations
-
 import re
 from itertools import takewhile
 

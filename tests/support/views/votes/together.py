@@ -1,7 +1,5 @@
 """Sample data for messages about petitions."""
 
-from __future__ import annotations
-
 _PETITION = {
     "petition": "P1",
     "wants": "meeting",

@@ -1,7 +1,5 @@
 """Where formatting changes what a sentence means, the reader keeps the meaning or warns."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.terms.interview.documents import pdf_glyphs

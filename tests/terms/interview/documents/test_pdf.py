@@ -1,7 +1,5 @@
 """A PDF is read across its pages, and whatever could not be read is reported."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.terms.interview.documents.read import read_document

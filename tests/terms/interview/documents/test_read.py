@@ -1,7 +1,5 @@
 """A file's content decides how it is read or why it is refused, in this process and in the background."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 import sys

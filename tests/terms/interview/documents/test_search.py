@@ -1,7 +1,5 @@
 """A search gives whole clauses under their headings, so that a rule for other business can be recognised."""
 
-from __future__ import annotations
-
 import pytest
 
 from bot.terms.interview.documents.read import read_text

@@ -1,7 +1,5 @@
 """Pasted text and Markdown become sentences with the right clause, heading and lead-in."""
 
-from __future__ import annotations
-
 import random
 import re
 

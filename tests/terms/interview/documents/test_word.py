@@ -1,7 +1,5 @@
 """A Word file is read as it looks in Word, with its tracked changes accepted."""
 
-from __future__ import annotations
-
 import io
 
 import docx

@@ -1,3 +1,1 @@
-from __future__ import annotations
-
 VOTING = ["vote.for", "vote.against", "vote.abstain"]

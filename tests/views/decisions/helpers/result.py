@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Ballot, Channel, Choice, Proxy, Record
 from bot.text import words

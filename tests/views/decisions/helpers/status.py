@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.rules.facts.findings import Outcome, Result
 from bot.services.results.disputes import Dispute
 

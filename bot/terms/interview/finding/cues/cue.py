@@ -1,7 +1,5 @@
 """How the signs of a rule are described."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from bot.terms.interview.finding.sentences import Pattern, words

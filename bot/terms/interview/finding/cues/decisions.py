@@ -1,7 +1,5 @@
 """Cues for the quorum, and for how decisions are made at and between meetings."""
 
-from __future__ import annotations
-
 from bot.terms.interview.finding.cues.cue import LIKELY, POSSIBLE, STRONG, WEAK, cue, topic
 from bot.terms.interview.finding.cues.meetings import EXTRA_MEETING, TERMS
 from bot.terms.interview.finding.cues.people import INTEREST, QUORUM

@@ -1,7 +1,5 @@
 """Cues for when meetings are held and called, and for the deadlines around them."""
 
-from __future__ import annotations
-
 from bot.terms.interview.finding.cues.cue import LIKELY, POSSIBLE, STRONG, WEAK, cue, topic
 from bot.terms.interview.finding.sentences import gap
 

@@ -1,7 +1,5 @@
 """Cues for who chairs, who may stand in for a member, and who must stand aside."""
 
-from __future__ import annotations
-
 from bot.terms.interview.finding.cues.cue import LIKELY, STRONG, WEAK, cue, topic
 from bot.terms.interview.finding.sentences import gap
 

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from bot.handlers.personal.calendars import digest_of
 from bot.services.reminders.calendars import (
     CalendarQuery,
