@@ -13,7 +13,7 @@ from bot.services.minutes.minutes import mark_approval, record_approval
 from bot.services.minutes.stored import StoreCopies
 from bot.services.participants.meeting_facts import MeetingFacts
 from bot.services.participants.meeting_roles import load_meeting
-from bot.services.results.meeting_records import find_approval
+from bot.services.results.meeting_records import find_approval, find_entry
 from bot.services.results.roll import load_as_held, take_roll
 from storage.facts import ItemKind, Meeting
 from storage.facts.record_corrections import ApprovalEffect
@@ -52,7 +52,7 @@ def follow_approval(
         mark_approval(tx, earlier, ident, is_valid=False)
         tx.log(earlier.body.id, "slack:minutes:approval-voided", {"meeting": effect.minutes, "by_meeting": ident})
         return_minutes_to_agenda(tx, approving)
-    elif approval.is_waiting:
+    elif (entry := find_entry(tx, approving.meeting, effect.minutes)) is not None and entry.is_correct is None:
         mark_approval(tx, earlier, ident, is_valid=None)
     else:
         record_approval(tx, earlier, approving, store_copies, is_outside=approval.is_outside)

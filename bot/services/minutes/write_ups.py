@@ -11,7 +11,6 @@ from bot.services.decisions.recorded_attendance import confirm_proxy_vote
 from bot.services.minutes.minutes import (
     find_draft_to_approve,
     is_approval_unchecked,
-    mark_approval,
     record_approval,
     tell_if_all_confirmed,
     update_draft,
@@ -193,12 +192,8 @@ def _follow_answer(
         reopen_refused_items(tx, meeting.meeting)
     if entry.is_ratification:
         release_answer(tx, meeting.meeting, entry, is_correct=is_correct)
-    elif entry.is_approval and (earlier := load_meeting(tx, entry.about)) is not None:
-        is_void = earlier.sitting.is_approval_void(entry.meeting)
-        if is_correct and not is_void:
-            record_approval(tx, earlier, meeting, store_copies, is_outside=entry.kind is EntryKind.OUTSIDE_MINUTES)
-        elif is_void and not is_correct:
-            mark_approval(tx, earlier, entry.meeting, is_valid=None)
+    elif entry.is_approval and is_correct and (earlier := load_meeting(tx, entry.about)) is not None:
+        record_approval(tx, earlier, meeting, store_copies, is_outside=entry.kind is EntryKind.OUTSIDE_MINUTES)
     if not is_correct and entry.recorded_by != tx.act.person:
         data = {"by": tx.act.person, "what": entry.kind.value, "member": entry.about}
         data |= {"nominee": entry.nominee} if entry.nominee else {}

@@ -43,13 +43,16 @@ def was_reached(tx: Transaction, meeting: Meeting | None, decision: str) -> bool
 
 
 def is_waiting(tx: Transaction, entry: MeetingEntry) -> bool:
-    """Return whether an entry is unanswered, and no other meeting has dealt with its business since."""
+    """Return whether an entry is unanswered, and no other meeting has dealt with its business since.
+
+    An approval that proved to have had no quorum waits only if a later correction restores the quorum.
+    """
     if entry.is_correct is not None:
         return False
     if entry.is_ratification:
         return all(answer.at < entry.at for answer in tx.meeting_answers(entry.about))
     earlier = tx.sitting(entry.about) if entry.is_approval else None
-    return earlier is None or earlier.awaits_approval
+    return earlier is None or (earlier.awaits_approval and not earlier.is_approval_void(entry.meeting))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -68,7 +71,7 @@ def find_approval(tx: Transaction, item: AgendaItem) -> Approval | None:
     entry = find_entry(tx, meeting, item.decision)
     if entry is not None and entry.is_correct is not False:
         approval = Approval(is_outside=entry.kind is EntryKind.OUTSIDE_MINUTES, is_waiting=is_waiting(tx, entry))
-        return approval if entry.is_correct or approval.is_waiting else None
+        return approval if entry.is_correct or approval.is_waiting or earlier.is_approval_void(meeting.id) else None
     is_outside = earlier.approved_outside_at == meeting.held_at
     if approvers := f"{earlier.void_approvals or ''} {earlier.valid_approvals or ''}".split():
         return Approval(is_outside=is_outside) if meeting.id in approvers else None

@@ -207,7 +207,7 @@ def ready(brief: MeetingBrief, data: Data, words: Words) -> Message:
     if (check := brief.around.check) is not None:
         lines += [words.say("check-noted", check=check.words)] if check.noted else []
         buttons.append(button("minutes.code", words.say("title-verification-code"), meeting))
-    return render_message(brief, words, words.say(headline), lines, buttons)
+    return _render_status(brief, words, headline, lines, buttons)
 
 
 def render_verification_code(brief: MeetingBrief, words: Words) -> Block:
@@ -243,7 +243,14 @@ def approved(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Announce that the minutes are approved."""
     show = button("minutes.show", words.say("title-minutes"), brief.meeting.id)
     buttons = [show, *(list_download_buttons(brief, words) or [file_button("minutes", brief.meeting.id, words)])]
-    return render_message(brief, words, words.say("headline-minutes-approved"), (), buttons)
+    return _render_status(brief, words, "headline-minutes-approved", [], buttons)
+
+
+def _render_status(brief: MeetingBrief, words: Words, headline: str, lines: list[str], buttons: list[Block]) -> Message:
+    """Give the minutes' status under the key `headline`, unless their approval has proved to have had no quorum."""
+    if brief.sitting.needs_new_approval:
+        headline, lines = "title-minutes", [words.say("stored-minutes-inquorate"), *lines]
+    return render_message(brief, words, words.say(headline), lines, buttons)
 
 
 @renders("meeting-over")
@@ -372,7 +379,7 @@ def _label_recipient(recipient: Recipient, about: NamedMeeting) -> str:
 def released(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Tell the channel that all members can read the approved minutes."""
     show = button("minutes.show", words.say("title-minutes"), brief.meeting.id)
-    return render_message(brief, words, words.say("headline-minutes-released"), (), [show])
+    return _render_status(brief, words, "headline-minutes-released", [], [show])
 
 
 def languages(brief: LetterBrief) -> tuple[str, str]:

@@ -134,8 +134,14 @@ def _render_removed(brief: MeetingBrief, words: Words) -> list[Block]:
 def _render_approvals(brief: MeetingBrief, words: Words) -> list[Block]:
     """An approval is not a decision, so the way to object is to ask for this meeting's minutes to be corrected."""
     approved = {entry.decision for entry in brief.own_entries if entry.how == "minutes"}
-    held = (item.minutes_of for item in brief.items if item.minutes_of and item.minutes_of.id in approved)
-    lines = [words.say("receipt-minutes", date=words.past(meeting.held_at, meeting.zone)) for meeting in held]
+    lines = [
+        words.say(
+            "summary-approved.void" if item.is_approval_void else "receipt-minutes",
+            date=words.past(held.held_at, held.zone),
+        )
+        for item in brief.items
+        if (held := item.minutes_of) and held.id in approved
+    ]
     is_correctable = brief.sitting.state == "closed" and not brief.sitting.has_approved_minutes
     can_correct = is_correctable and brief.reader is not None and brief.reader.belongs
     correct = button("minutes.correct", words.say("title-correct"), brief.meeting.id) if can_correct else None

@@ -1,5 +1,6 @@
 """A correction can show that minutes were approved without a quorum, which in a cluster is 6 of its 12 members."""
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -13,6 +14,7 @@ from bot.services.duties.tasks import to_do
 from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.minutes.copies import ReleaseMinutes, release_minutes
+from bot.services.minutes.corrections import AmendNotes, amend_notes
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
 from bot.services.participants.meeting_facts import MeetingQuery
 from bot.text import words
@@ -33,6 +35,7 @@ from tests.support.services.corrections.correcting import (
     never_there,
     was_there,
 )
+from tests.support.services.inbox import Inbox
 from tests.support.services.meeting_world import HELD, attended, called, here, look
 from tests.support.services.meetings import recorded_nominations as nominations
 from tests.support.services.past_meeting_world import read_minutes
@@ -211,26 +214,61 @@ async def test_correcting_the_attendance_back_restores_the_approval(world, tmp_p
     assert await audit(world, tmp_path) == ""
 
 
-async def test_it_is_no_slip_while_the_meeting_is_open_and_that_meeting_cannot_approve_them_again(world):
-    first, second = await hold_two(world)
+@pytest.mark.parametrize("by", [LEAD, SECRETARY])
+async def test_it_is_no_slip_while_the_meeting_is_open_and_that_meeting_cannot_approve_them_again(world, by):
+    first, second = await hold_two(world, by=by)
     await put_right(world, second, never_there("gp"))
     await attended(world, second, TEN[5:])
     refused(await approve(world, first), "minutes-next-meeting")
     await close(world, second)
-    assert await read_verdicts(world, first, second) == VOID
+    assert await read_verdicts(world, first, second) == (False, True, by == LEAD)
 
 
-@pytest.mark.parametrize("is_corrected_back", [False, True])
-async def test_confirming_an_approval_that_had_no_quorum_fixes_nothing(world, is_corrected_back):
+async def test_no_one_is_asked_to_confirm_an_approval_that_had_no_quorum(world):
     first, second = await hold_two(world, by=SECRETARY)
     await close(world, second)
+    entries, inbox = await past.list_entry_ids(world, second), Inbox(world, "write-up-request")
+    assert "entry.confirm" in await inbox.actions(LEAD)
     await put_right(world, second, never_there("gp"))
-    accepted(await past.answer(world, "lead", *await past.list_entry_ids(world, second)))
-    if is_corrected_back:
-        await put_right(world, second, was_there("gp"))
-    state = (await world.look(lambda tx: tx.sitting(first))).minutes
-    assert state is (MinutesState.APPROVED if is_corrected_back else MinutesState.DRAFT)
-    assert await read_verdicts(world, first, second) == (is_corrected_back, not is_corrected_back, False)
+    assert "entry.confirm" not in await inbox.actions(LEAD)
+    refused(await past.answer(world, "lead", *entries), "nothing-to-confirm")
+    assert (await world.look(lambda tx: tx.sitting(first))).minutes is MinutesState.DRAFT
+    assert await read_verdicts(world, first, second) == (False, True, False)
+
+
+async def test_a_restored_quorum_does_not_approve_a_draft_that_the_chair_has_not_seen(world):
+    first, second = await hold_two(world, by=SECRETARY)
+    await close(world, second)
+    entries, inbox = await past.list_entry_ids(world, second), Inbox(world, "write-up-request")
+    await inbox.deliver()
+    await put_right(world, second, never_there("gp"))
+    await past.answer(world, "lead", *entries)
+    notes = {(await look(world, first)).items[0].item.id: "The ramp was discussed."}
+    accepted(await world.do(amend_notes, AmendNotes, SECRETARY, meeting=first, notes=notes, summary="The ramp"))
+    await inbox.deliver()
+    await put_right(world, second, was_there("gp"))
+    assert (await world.look(lambda tx: tx.sitting(first))).minutes is MinutesState.DRAFT
+    assert "amended after the approval was recorded" in (await inbox.texts(LEAD))[-1]
+    refused(await past.answer(world, "lead", *entries), "minutes-amended")
+
+
+@pytest.mark.parametrize("kind", ["minutes-draft", "minutes-ready", "minutes-released", "write-up-receipt"])
+async def test_messages_that_gave_the_approval_are_put_right(world, kind):
+    first, second = await hold_two(world)
+    await close(world, second)
+    accepted(await release(world, first))
+    inbox = Inbox(world, kind)
+
+    async def count_claims():
+        await inbox.deliver()
+        texts = (str(message.blocks) for _, message in inbox.sent.values())
+        return sum(bool(re.search("Minutes approved|Approved minutes|were approved", text)) for text in texts)
+
+    assert await count_claims() > 0
+    await put_right(world, second, never_there("gp"))
+    assert await count_claims() == 0
+    await put_right(world, second, was_there("gp"))
+    assert await count_claims() > 0
 
 
 async def test_a_waiting_approval_that_is_corrected_back_still_waits(world):
@@ -297,17 +335,6 @@ async def test_the_chairs_own_tick_is_a_slip_only_if_the_quorum_holds(world, oth
     accepted(await draft(world, second, never_there("gp"), by=LEAD))
     (correction,) = await world.look(lambda tx: tx.record_corrections(second))
     assert bool(correction.is_slip) is is_slip
-
-
-async def test_a_meeting_can_take_the_item_again_if_its_void_entry_is_refused(world):
-    first, second = await hold_two(world, by=SECRETARY)
-    await put_right(world, second, never_there("gp"))
-    accepted(await past.answer(world, "lead", *await past.list_entry_ids(world, second), is_correct=False))
-    world.now += timedelta(minutes=5)
-    await attended(world, second, TEN[5:])
-    accepted(await approve(world, first))
-    await close(world, second)
-    assert await read_verdicts(world, first, second) == STANDS
 
 
 async def test_a_nominee_whom_the_lead_has_yet_to_confirm_does_not_make_an_approval_void(world):
