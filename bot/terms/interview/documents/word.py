@@ -35,6 +35,8 @@ _ROMAN = ((100, "c"), (90, "xc"), (50, "l"), (40, "xl"), (10, "x"), (9, "ix"), (
 _USUAL_MAIN_PART = "word/document.xml"
 
 _REMOVED = {"del", "moveFrom"}
+MAX_DEPTH = 256
+"""Levels of XML elements. The time to read a part grows with the square of its depth."""
 _SKIPPED = {*_REMOVED, "pPr", "rPr", "sdtPr", "Fallback", "rt"}
 """`Fallback` repeats a text box for older programs."""
 _CHARACTERS = {"tab": "\t", "ptab": "\t", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
@@ -221,11 +223,20 @@ class WordPackage:
 
     def _parse(self, path: str) -> Element:
         root = fromstring(self._package.read(path))  # noqa: S314 - `Package.read` refuses entity declarations
+        _check_depth(root)
         for element in root.iter():
             element.tag = element.tag.rpartition("}")[2]
             if element.attrib:
                 element.attrib = {name.rpartition("}")[2]: value for name, value in element.attrib.items()}
         return root
+
+
+def _check_depth(root: Element) -> None:
+    level = [root]
+    for _ in range(MAX_DEPTH):
+        level = [child for parent in level for child in parent]
+    if level:
+        raise UnreadableDocumentError("complex")
 
 
 def read_word(data: bytes) -> tuple[list[Paragraph], list[Caveat]]:

@@ -52,6 +52,9 @@ REFUSED = {
     "characters: one too many": lambda: b"a" * (paragraphs.MAX_CHARACTERS + 1),
     "unpacked: Word": lambda: word(" " * paragraphs.MAX_UNPACKED_BYTES),
     "complex: deep nesting": lambda: word("<w:sdt>" * 5000 + "</w:sdt>" * 5000),
+    "complex: 257 levels, with the document and its body": lambda: word("<w:sdt>" * 255 + "</w:sdt>" * 255),
+    "empty: 256 levels": lambda: word("<w:sdt>" * 254 + "</w:sdt>" * 254),
+    "empty: 255 levels": lambda: word("<w:sdt>" * 253 + "</w:sdt>" * 253),
 }
 
 
