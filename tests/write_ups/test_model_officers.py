@@ -94,7 +94,7 @@ async def test_a_chair_who_took_part_is_minuted_as_allowed_by_the_other_director
             await screen.submit(member=ANN, kind="Financial", nature=title, ruling=happened)
         await close(screen, untouched="Dealt with")
         declarations = (await read_record(board)).find("Declarations")
-        assert f"(Pay). The other directors ruled that {ANN} could speak and vote." in declarations
+        assert f"(“Pay”). The other directors ruled that {ANN} could speak and vote." in declarations
         assert (
             f"{ANN} declared a financial interest in item 4 (“Lease”), and left the room for the item." in declarations
         )

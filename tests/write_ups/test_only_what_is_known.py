@@ -64,7 +64,7 @@ async def test_an_interest_in_an_item_that_was_only_discussed_can_be_corrected(t
         await screen.press_row("interest or a ruling")
         await screen.submit(member=CAT, item="Roads", ruling="Left the room", kind="Personal", nature="Lives nearby")
         await screen.submit(reason="A slip.")
-        assert "(Lives nearby)" in (await read_record(council)).find("Roads")
+        assert "(“Lives nearby”)" in (await read_record(council)).find("Roads")
 
 
 async def test_another_members_interest_needs_no_description(tmp_path):

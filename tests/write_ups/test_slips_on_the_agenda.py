@@ -59,9 +59,9 @@ async def test_what_happened_is_minuted_and_only_the_chairs_own_ruling_is_a_ruli
         record = await read_record(council)
         declarations = record.find("Declarations")
         declared = f"{CAT} declared a personal interest in"
-        assert f"{declared} item 3 (Is the auditor), and left the room for the item." in declarations
-        assert f"{declared} item 4 (Kin), and took part in the item." in declarations
-        assert f"item 5 (Kin). The Chair ruled that {CAT} could speak but not vote." in declarations
+        assert f"{declared} item 3 (“Is the auditor”), and left the room for the item." in declarations
+        assert f"{declared} item 4 (“Kin”), and took part in the item." in declarations
+        assert f"item 5 (“Kin”). The Chair ruled that {CAT} could speak but not vote." in declarations
         assert ("No other interests" in declarations, "Not reached" in declarations) == (False, False)
         assert f"{CAT} had an interest and took part (see item 2)." in record.find("Roads")
 

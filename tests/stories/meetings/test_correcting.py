@@ -70,7 +70,7 @@ async def test_the_minutes_gain_an_interest_and_lose_it_again(workspace):
     await secretary.press_row("An interest")
     await secretary.submit(**interest, kind="Personal", nature="His stepson is a nurse")
     minutes = await secretary.submit(reason="It was missed.")
-    assert re.search(rf"@{GP} declared [^.]+His stepson is a nurse\), and took part in the item\.", minutes)
+    assert re.search(rf"@{GP} declared [^.]+“His stepson is a nurse”\), and took part in the item\.", minutes)
     await secretary.press("correct.open")
     await secretary.press_row("An interest")
     await secretary.submit(**interest | {"ruling": "No interest"})
