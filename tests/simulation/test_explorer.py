@@ -143,7 +143,7 @@ async def test_a_request_that_no_one_can_finish_is_reported(steps):
     assert steps.forms == {"interest.submit"}
     steps.requests.clear()
     await send(steps, LEAD, "Will you vote?", make_abstain_button(steps))
-    dead = [name for name in ACTIONS if name.startswith(("conflict.rule.", "vote.abstain"))]
+    dead = [name for name in ACTIONS if name.startswith(("conflict.rule.", "conflict.in-error", "vote.abstain"))]
     with patch.dict(ACTIONS, dict.fromkeys(dead, AsyncMock(return_value=None))):
         await finish_everything(users)
     assert take_faults(steps) == ["no one can finish: a ruling on a vote", "no one can finish: vote.abstain"]
