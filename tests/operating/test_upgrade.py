@@ -76,8 +76,8 @@ async def main():
 asyncio.run(main())
 """
 SERVE_WITH_MOVABLE_CLOCK = """
-import functools, bot.app, bot.cli.command, bot.demo.app
-bot.app.Quorate = functools.partial(bot.app.Quorate, demo_routes=bot.demo.app.list_demo_routes)
+import functools, bot.app, bot.cli.command, bot.cli.serve, bot.demo.app
+bot.cli.serve.Quorate = functools.partial(bot.app.Quorate, demo_routes=bot.demo.app.list_demo_routes)
 raise SystemExit(bot.cli.command.main(["serve"]))
 """
 

@@ -93,9 +93,9 @@ def test_every_part_of_a_meeting_that_can_hold_a_confidential_matter_is_redacted
 
 @pytest.mark.parametrize("cls", [Decision, DecisionBrief, DecisionLine, AgendaItem, ItemBrief, PutBrief])
 def test_a_new_field_is_hidden_without_being_listed_anywhere(cls):
-    added = [("supplier", "str"), ("quote", "int | None"), ("bidders", "tuple[str, ...]", field(default=()))]
+    added = [("supplier", str), ("quote", int | None), ("bidders", tuple[str, ...], field(default=()))]
     if issubclass(cls, Fact):
-        columns = {"supplier": "str", "quote": "int | None", "bidders": ("tuple[str, ...]", ())}
+        columns = {"supplier": str, "quote": int | None, "bidders": (tuple[str, ...], ())}
         extended = create_model(cls.__name__, __base__=cls, **columns)
     else:
         extended = make_dataclass(cls.__name__, added, bases=(cls,), frozen=True, kw_only=True)
