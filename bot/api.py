@@ -48,7 +48,7 @@ async def run_app() -> AsyncIterator[str]:
     """
     settings = read_settings()
     protect_logs(settings.quorate_log)
-    app = Quorate(settings)
+    app = Quorate(settings, folder=Path.cwd())
     await app.start()
     try:
         yield app.url

@@ -9,6 +9,7 @@ from collections.abc import Awaitable, Callable
 from contextlib import AsyncExitStack, suppress
 from dataclasses import dataclass, field
 from datetime import timedelta
+from pathlib import Path
 
 import aiohttp
 import structlog
@@ -22,7 +23,8 @@ from bot.delivery.slack_client import CountingClient
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.listeners import create_bolt_app
 from bot.jobs.periodic import JobContext, sweep
-from bot.jobs.scheduler import Scheduler, list_jobs
+from bot.jobs.scheduler import Scheduler, list_bookmark_jobs, list_jobs
+from bot.runtime.bookmark_file import BookmarkFile
 from bot.runtime.clock import Clock
 from bot.runtime.http_proxy import open_session
 from bot.runtime.settings import Settings
@@ -48,6 +50,8 @@ A transaction that is abandoned then can hold the process for two more seconds, 
 """
 PART_SECONDS = 2.5
 """How long a stop waits for each of these: running jobs, requests and messages being sent."""
+BOOKMARK_SECONDS = 1.0
+"""How long a stop waits to bookmark the last event."""
 CALL_SECONDS = 12.0
 """The timeout for one Slack call. It is less than half of an outbox message's lease. Files have their own timeouts."""
 CONNECT_SECONDS = 5.0
@@ -73,6 +77,8 @@ class Quorate:
     metrics_url: str = ""
     mailbox: MailServer | None = field(default=None, kw_only=True)
     """The demo's stand-in for a mail server."""
+    folder: Path | None = field(default=None, kw_only=True)
+    """Where a server keeps its bookmark file. Without one, as in the demo, no job keeps bookmarks up to date."""
     bolt: AsyncApp = field(init=False)
     delivery: Delivery = field(init=False)
     _session: aiohttp.ClientSession = field(init=False)
@@ -107,6 +113,8 @@ class Quorate:
         self.clock.by = self.store.time
         self._on_stop(CLOSE_SECONDS, self.store.stop)
         await self.store.refuse_unfinished_restore()
+        bookmark = BookmarkFile(self.store.bookmarks, self.folder)
+        await bookmark.check()
         await self.store.mark_in_use()
         with suppress(NotStoredError):  # A job tries again as soon as the scheduler starts, and logs any failure.
             await upgrade_data(self.store, is_server=True)
@@ -116,6 +124,10 @@ class Quorate:
         words().say("help")  # Load the message catalogue now, so that the first request does not wait for it.
         context = HandlerContext(self.store, self.client, self.metrics.answered)
         await self._slack.load_workspaces(context)
+        if self.settings.slack_history:
+            await self.delivery.bookmarks.check()
+        await bookmark.update()
+        self._on_stop(CLOSE_SECONDS, _update_briefly, bookmark)
         oauth = self._slack.door
         self.bolt = create_bolt_app(context, None if oauth is None else oauth.flow)
         self._on_stop(FINISH_SECONDS, context.vote_screens.stop)
@@ -131,7 +143,12 @@ class Quorate:
         syncing = asyncio.create_task(self._slack.sync_people(context))
         self._on_stop(FINISH_SECONDS, _cancel, syncing)
         interval = timedelta(seconds=self.settings.quorate_sweep_seconds)
-        self._scheduler = Scheduler(list_jobs(self.store, interval, self.sweep, self._job_context))
+        jobs = list_jobs(self.store, interval, self.sweep, self._job_context)
+        if self.folder is not None:
+            jobs += list_bookmark_jobs(
+                bookmark, self.delivery.bookmarks if self.settings.slack_history else None, interval
+            )
+        self._scheduler = Scheduler(jobs)
         self._scheduler.start()
         self._on_stop(FINISH_SECONDS, self._scheduler.stop, PART_SECONDS)
         tune_python()
@@ -236,6 +253,11 @@ async def start_store(store: Store, url: str) -> None:
             raise
         await asyncio.to_thread(store.migrate)
         await store.start()
+
+
+async def _update_briefly(bookmark: BookmarkFile) -> None:
+    with suppress(Exception):  # The database may be unreachable, and the stop must go on.
+        await asyncio.wait_for(bookmark.update(), BOOKMARK_SECONDS)
 
 
 async def _cancel(task: asyncio.Task[None]) -> None:

@@ -51,6 +51,10 @@ class Snapshot:
         """Return the ID that a database shares with its backups, or "" if it is not a Quorate database."""
         return next((str(row["uuid"]) for row in self.rows("instance", "uuid")), "")
 
+    def is_outdated(self) -> bool:
+        """Return whether the database has proved to be an older copy, which does not show everything that happened."""
+        return any(row.get("is_outdated") for row in self.rows("instance", "id", "is_outdated"))
+
     def count_other_sessions(self) -> int:
         """Count the other connections to a PostgreSQL database. SQLite cannot count them, and gives 0."""
         if self._connection.dialect.name != "postgresql":

@@ -8,11 +8,12 @@ from datetime import UTC, datetime, timedelta
 from functools import partial
 from typing import Any, Protocol
 
+from storage.bookmarks import Bookmarks
 from storage.cleanup import Cleanup
 from storage.database.connection import DbConnection, Sql
 from storage.database.disk import is_disk_full
 from storage.database.engine import Engine, Work
-from storage.database.failures import NotStoredError
+from storage.database.failures import NotStoredError, OutdatedError
 from storage.database.grants import grant, require_role
 from storage.database.reloading import record_location, refuse_reloaded
 from storage.database.schema import refuse_newer, require_current
@@ -75,6 +76,7 @@ class Store:
         self.lately = RecentActivity()
         self.installations, self.clearing = Installations(self._read, self._write), Cleanup(self._write)
         self.linked_accounts = LinkedAccounts(self._read)
+        self.bookmarks = Bookmarks(engine)
         self._teams_without_hold: set[str] = set()
 
     async def start(self) -> None:
@@ -84,8 +86,9 @@ class Store:
         self._running = True
 
     async def refuse_unfinished_restore(self) -> None:
-        """Raise UnfinishedRestoreError if this is known to be a backup that `pg_restore` loaded."""
+        """Raise if this is known to be a backup that `pg_restore` loaded, or has proved to be an older copy."""
         await asyncio.to_thread(refuse_reloaded, self._engine.database)
+        await self.bookmarks.check(())
 
     async def mark_in_use(self) -> None:
         """Record that this is the current database, so that a backup of it is recognised."""
@@ -429,3 +432,5 @@ class Store:
     def _require_running(self) -> None:
         if not self._running:
             raise NotStoredError("the store is not running")
+        if self.bookmarks.is_outdated:
+            raise OutdatedError(self._engine.database.dialect.name)

@@ -7,6 +7,7 @@ import gc
 import importlib
 import shutil
 import sys
+from pathlib import Path
 
 from bot.demo.database import EmptyDatabase, prepare_empty_database
 from bot.runtime.settings import read_settings
@@ -24,7 +25,7 @@ def run_bot(_given: argparse.Namespace) -> int:
 
     async def run() -> None:
         shutdown = ShutdownSignal()
-        quorate = Quorate(settings)
+        quorate = Quorate(settings, folder=Path.cwd())
         await quorate.start()
         try:
             await shutdown.wait()

@@ -16,6 +16,7 @@ import structlog
 from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_client import AsyncWebClient
 
+from bot.delivery.channel_bookmarks import ChannelBookmarks
 from bot.delivery.mailing import EMAILED_AFTER_CHANGE, MailDelivery, MemberMail, is_first_send
 from bot.delivery.rate_limits import (
     CARD_SECONDS,
@@ -122,6 +123,7 @@ class Delivery:
     uploads: Uploads = field(init=False)
     mail: MailDelivery = field(init=False)
     card_links: CardLinks = field(init=False)
+    bookmarks: ChannelBookmarks = field(init=False)
     _member_mail: MemberMail = field(init=False)
     _email_turn: asyncio.Lock = field(default_factory=asyncio.Lock, init=False)
     _emails: set[asyncio.Task[None]] = field(default_factory=set, init=False)
@@ -149,6 +151,7 @@ class Delivery:
         self._sender = Sender(self.client, self.history, self.store.linked_accounts.get_cached)
         self.uploads = Uploads(self.store, self._sender)
         self.card_links = CardLinks(self.store, self.client, self._last)
+        self.bookmarks = ChannelBookmarks(self.store.bookmarks, self.client)
         self.mail = MailDelivery(self.store, self.clock)
         self._member_mail = MemberMail(self.store, self.clock)
         self._retries = RetryPolicy(self.store, self.clock, self.gate)
@@ -455,8 +458,9 @@ class Delivery:
     async def _send(self, message: OutboxMessage, rendered: _Rendered, pace: float, lease: Lease) -> None:
         if message.redraw:
             self._limiter.spend_tokens(1)
+        payload = {**rendered.why, **await self.bookmarks.describe(message)}
         try:
-            channel, ts = await self._sender.send(message, rendered.message, rendered.why, lease, rendered.thread)
+            channel, ts = await self._sender.send(message, rendered.message, payload, lease, rendered.thread)
         except TooLateError:
             log.warning("held up; another program has it", kind=message.kind, parcel=message.id)
         except SlackApiError as error:

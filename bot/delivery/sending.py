@@ -267,22 +267,26 @@ class Sender:
     """Searches that a rate limit interrupted, by workspace and message."""
 
     async def send(
-        self, queued: OutboxMessage, message: Message, why: Mapping[str, object], lease: Lease, thread: str = ""
+        self, queued: OutboxMessage, message: Message, payload: Mapping[str, object], lease: Lease, thread: str = ""
     ) -> tuple[str, str]:
-        """Post or update a message, and return its `(channel, ts)`. `why` is added to the metadata of a new message.
+        """Post or update a message, and return its `(channel, ts)`.
+
+        `payload` is added to the metadata. An edit replaces the metadata only if that has a bookmark.
 
         `thread` is the ts of the message to reply to. If that has gone, the reply is posted in the channel.
 
         Raises TooLateError, SlackApiError, a network error, or whatever the SDK raises for a truncated response.
         """
+        metadata = {"event_type": METADATA, "event_payload": {"parcel": queued.id, **payload}}
+        replacing: dict[str, Any] = {"metadata": metadata} if "bookmark" in payload else {}
         if queued.sent_ts:
             await lease.ensure_held()
-            updated = await self.update(queued.sent_channel, queued.sent_ts, message)
+            updated = await self.update(queued.sent_channel, queued.sent_ts, message, **replacing)
             if updated or not _may_post_again(queued):
                 return queued.sent_channel, queued.sent_ts
         if queued.tried_at is not None and (earlier := await self._find_earlier_send(queued, lease, thread)):
             await lease.ensure_held()
-            await self.update(*earlier, message)  # the earlier attempt's content may be out of date
+            await self.update(*earlier, message, **replacing)  # the earlier attempt's content may be out of date
             return earlier
         await lease.ensure_held()
         post = partial(
@@ -290,7 +294,7 @@ class Sender:
             self.client.chat_postMessage,
             message,
             channel=queued.sent_channel or queued.to,  # a user ID works, which saves conversations.open
-            metadata={"event_type": METADATA, "event_payload": {"parcel": queued.id, **why}},
+            metadata=metadata,
             unfurl_links=False,
             unfurl_media=False,
         )
@@ -302,10 +306,10 @@ class Sender:
             response = await post()
         return str(response["channel"]), str(response["ts"])
 
-    async def update(self, channel: str, ts: str, message: Message) -> bool:
+    async def update(self, channel: str, ts: str, message: Message, **arguments: object) -> bool:
         """Update a message. Returns False if it was deleted or can no longer be edited."""
         try:
-            await _call_shortening_if_needed(self.client.chat_update, message, channel=channel, ts=ts)
+            await _call_shortening_if_needed(self.client.chat_update, message, channel=channel, ts=ts, **arguments)
         except SlackApiError as error:
             if meaning_of(error) is not Meaning.GONE:
                 raise

@@ -14,7 +14,9 @@ import structlog
 from apscheduler.schedulers.asyncio import AsyncIOScheduler
 from apscheduler.triggers.interval import IntervalTrigger
 
+from bot.delivery.channel_bookmarks import ChannelBookmarks
 from bot.jobs import periodic
+from bot.runtime.bookmark_file import BookmarkFile
 from bot.upgrades.runner import upgrade_data
 from storage.store import Store
 
@@ -24,6 +26,8 @@ COOLDOWN_INTERVALS = 2
 """A committee with constant activity is checked only once in this many intervals."""
 RETRY_DELAY = timedelta(minutes=1)
 """The longest wait before a failed job runs again."""
+BOOKMARK_EDIT_INTERVAL = timedelta(minutes=1)
+"""Bookmarks take at most one edit in this time, however many committees there are."""
 _DAILY = timedelta(days=1)
 
 
@@ -44,7 +48,7 @@ def list_jobs(
     sweep: Callable[[timedelta], Awaitable[None]],
     context: periodic.JobContext | None = None,
 ) -> list[Job]:
-    """Return all periodic work. `interval` is `QUORATE_SWEEP_SECONDS`, and `sweep` runs and times `jobs.sweep`."""
+    """Return the record's jobs. `interval` is `QUORATE_SWEEP_SECONDS`, and `sweep` runs and times `jobs.sweep`."""
     return [
         Job("close-due-votes", partial(periodic.close_due_votes, store, context), interval),
         Job("reminders-and-ratification-prompts", partial(sweep, COOLDOWN_INTERVALS * interval), interval),
@@ -58,6 +62,14 @@ def list_jobs(
             "heartbeat", partial(periodic.record_heartbeat, store, context), timedelta(minutes=1), is_housekeeping=True
         ),
     ]
+
+
+def list_bookmark_jobs(file: BookmarkFile, channels: ChannelBookmarks | None, interval: timedelta) -> list[Job]:
+    """Return the jobs that keep bookmarks up to date. `channels` is None if Quorate could not read them back."""
+    jobs = [Job("bookmark-file", file.update, interval)]
+    if channels is not None:
+        jobs.append(Job("bookmark-in-slack", channels.catch_up, BOOKMARK_EDIT_INTERVAL))
+    return jobs
 
 
 class Scheduler:

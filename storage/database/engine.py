@@ -34,6 +34,9 @@ class Engine(Protocol):
     async def read[R](self, work: Work[R]) -> R:
         """Run the work on a snapshot of committed data, without blocking writers."""
 
+    def check_connections(self, is_current: Work[bool]) -> None:
+        """Refuse work on a new connection unless this passes, because it may lead to another copy of the database."""
+
     def clock(self, link: DbConnection) -> datetime:
         """Return the current time by the database's clock, in UTC."""
 

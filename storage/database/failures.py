@@ -28,6 +28,17 @@ class UnfinishedRestoreError(SchemaError):
         )
 
 
+class OutdatedError(NotStoredError):
+    """The database lacks something that it once had, so a snapshot or an older file has taken its place."""
+
+    def __init__(self, dialect: str) -> None:
+        remedy = "quorate restore --after-pg-restore" if dialect == "postgresql" else "quorate restore FILE"
+        super().__init__(
+            "it is an older copy, which lacks changes that Quorate has recorded. Check DATABASE_URL. "
+            f"If the newer one is lost, run {remedy} (see “After a snapshot” in docs/administration/restoring.md)."
+        )
+
+
 class InUseError(Exception):
     """Some program has the database open, so it can't be replaced."""
 

@@ -17,7 +17,7 @@ from storage.columns import Instant
 from storage.database.connection import DbConnection
 from storage.database.deferred_writes import DeferredWriteConnection
 from storage.database.engine import STOP_TIMEOUT_SECONDS, Work
-from storage.database.failures import ForgetfulError, NotStoredError
+from storage.database.failures import ForgetfulError, NotStoredError, OutdatedError
 from storage.database.pipelined_reads import PipelinedConnection
 from storage.database.pooler import shares_sessions
 from storage.database.server_connection import READERS, THREADS, open_database
@@ -46,6 +46,7 @@ class PostgresEngine:
         self._readers: ThreadPoolExecutor | None = None
         self._on_messages_queued: Callable[[], None] = lambda: None
         self._known: dict[str, Any] = {}
+        self._is_current: Work[bool] = lambda _link: True
 
     async def start(self, posted: Callable[[], None]) -> None:
         """Start the thread pools. Raises ForgetfulError if fsync is off, or a pooler would lose our settings."""
@@ -84,6 +85,9 @@ class PostgresEngine:
     async def read[R](self, work: Work[R]) -> R:
         return await _run_in_thread(self._readers, lambda: self._read(work))
 
+    def check_connections(self, is_current: Work[bool]) -> None:
+        self._is_current = is_current
+
     def clock(self, link: DbConnection) -> datetime:
         """Return the server's current time, not the time at which the transaction began."""
         row = link.row(_NOW)
@@ -117,6 +121,7 @@ class PostgresEngine:
         connection: Any = pooled.driver_connection
         link = DeferredWriteConnection(connection, self.database.dialect, self._known)
         try:
+            self._check_if_new(pooled)
             value = work(link)
             link.finish()
             _commit(connection)
@@ -132,6 +137,7 @@ class PostgresEngine:
             pooled = self.database.raw_connection()
             connection: Any = pooled.driver_connection
             try:
+                self._check_if_new(pooled)
                 connection.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY")
                 result = work(PipelinedConnection(connection, self.database.dialect, self._known))
                 connection.commit()  # a rollback would discard psycopg's prepared statements
@@ -144,6 +150,16 @@ class PostgresEngine:
             finally:
                 pooled.close()
         raise AssertionError("a query ends")
+
+    def _check_if_new(self, pooled: PoolProxiedConnection) -> None:
+        if pooled.info.get("is_checked"):
+            return
+        connection: Any = pooled.driver_connection
+        is_current = self._is_current(DbConnection(connection, self.database.dialect, self._known))
+        connection.commit()
+        if not is_current:
+            raise OutdatedError(self.database.dialect.name)
+        pooled.info["is_checked"] = True
 
     def _drop_if_lost(self, pooled: PoolProxiedConnection, error: BaseException) -> bool:
         """If this connection is lost, discard the whole pool and return True.

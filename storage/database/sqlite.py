@@ -99,6 +99,9 @@ class SqliteEngine:
         """Whether the files could not be cleared of the last erased text."""
         return self._journal.keeps_erased_text
 
+    def check_connections(self, is_current: Work[bool]) -> None:
+        """There is nothing to check: the connections stay with the file that they opened."""
+
     def clock(self, link: DbConnection) -> datetime:  # noqa: ARG002 - only PostgreSQL needs the connection
         """Return the host's time, but never earlier than a time already returned or stored in the database."""
         return self._advance_clock(self.host())

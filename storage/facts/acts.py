@@ -308,6 +308,10 @@ class Instance(Row, table=True):
     """Since when every heartbeat has come from a server that could not hear Slack. None if the last one could."""
     location: str | None = None
     """On PostgreSQL, where the database was last in use. See `storage/database/reloading.py`."""
+    restored_at: datetime | None = column(Instant(), nullable=True)
+    """When `quorate restore` last finished."""
+    is_outdated: bool | None = None
+    """Whether the database has proved to lack an event since then. See `storage/bookmarks.py`."""
     backed_up_at: datetime | None = column(Instant(), nullable=True)
     """When the last backup that `quorate backup` finished was begun."""
     demo_offset: int | None = column(BigInteger(), nullable=True)

@@ -130,7 +130,7 @@ async def test_a_stop_straight_after_the_start_logs_no_error(start, caplog):
     assert [record for record in caplog.records if record.levelno >= logging.ERROR] == []
 
 
-def test_the_table_holds_all_periodic_work():
+def test_the_table_holds_all_periodic_work_on_the_record():
     table = list_jobs(None, timedelta(seconds=5), periodic.sweep)
     assert [(job.run.func, job.interval, job.is_housekeeping) for job in table] == [
         (periodic.close_due_votes, timedelta(seconds=5), False),

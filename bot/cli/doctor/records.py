@@ -144,6 +144,7 @@ async def read_records(database: str, team: str = "") -> Records:
     store = open_store(database)
     try:
         await store.start()
+        await store.refuse_unfinished_restore()
         bodies = tuple(body for body in await store.bodies() if team in ("", body.team))
         remarks = (
             check_backup_age(await store.last_backup_at(), await store.now()),

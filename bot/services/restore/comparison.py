@@ -116,7 +116,7 @@ def plan_restore(restored: Snapshot, replaced: Snapshot | None, *, is_damaged: b
             for head in heads
             if head["team"] == team and head["body"]
         }
-        if is_damaged:
+        if is_damaged or (replaced is not None and replaced.is_outdated()):
             histories = {body: replace(history, is_complete=False) for body, history in histories.items()}
         act = Act(team=team, person="", request="", via="terminal", is_restoring=True)
         steps.append((end_sign_ins, EndSignIns(act=act)))
