@@ -115,7 +115,7 @@ def adopt_body(tx: Transaction, command: AdoptBody) -> Adopted | FieldErrors:
         return FieldErrors(errors={"terms": Finding(code="terms-unreadable", met=False, facts=facts, reading="entry")})
     name = clean_text(command.name)
     errors = {
-        **(blank_errors(terms) or _check_lint(command)),
+        **(blank_errors(terms, is_new=True) or _check_lint(command)),
         **identity_errors(tx, key=command.key, name=name, channel=command.channel),
         **_check_places(command, terms),
         **_find_partners(tx, command),
@@ -148,12 +148,12 @@ def _check_lint(command: AdoptBody) -> dict[str, Finding]:
     return {"terms": finding} if command.lint_errors else {}
 
 
-def blank_errors(terms: Terms, *, is_set_up: bool = False) -> dict[str, Finding]:
+def blank_errors(terms: Terms, *, is_new: bool = False) -> dict[str, Finding]:
     """Return an error for each unfilled blank in the terms, keyed by `fill.<name>`.
 
-    `is_set_up` is for a new committee's screens, where a choice that has no preset must be answered too.
+    A new committee must also answer each choice that has no preset. An existing one keeps the first answer.
     """
-    unchosen = [blank for blank in terms.blanks if is_set_up and blank.no_preset and blank.value is None]
+    unchosen = [blank for blank in terms.blanks if is_new and blank.no_preset and blank.value is None]
     return {
         f"fill.{blank.name}": Finding(
             code="blank-open-asked",

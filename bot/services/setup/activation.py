@@ -169,7 +169,7 @@ def wanting(tx: Transaction, draft: Draft, terms: Terms | None) -> dict[str, Fin
         return {"source": Finding(code="interview-unfinished", met=False, reading="entry")}
     if terms is None:
         return {"source": Finding(code="terms-missing", met=False, reading="entry")}
-    errors = blank_errors(terms, is_set_up=draft.body is None)
+    errors = blank_errors(terms, is_new=draft.body is None)
     if list_unset(draft.terms):
         errors["source"] = Finding(code="rules-unset", met=False, reading="entry")
     if draft.body is not None:

@@ -39,6 +39,15 @@ async def test_a_body_cannot_go_live_with_a_blank_open(empty, blank):
     assert await empty.look(lambda tx: tx.bodies()) == ()
 
 
+@pytest.mark.parametrize("blank", ["casting_vote", "written"])
+async def test_a_charity_must_answer_the_questions_on_which_constitutions_differ(empty, blank):
+    charity = {"terms": terms_data("charity"), "seats": {"chair": PEOPLE["lead"]}, "attendees": {}, "meetings": ()}
+    answers = {"casting_vote": "none", "written": "all"}
+    answer = await empty.adopt(**charity, fill={name: value for name, value in answers.items() if name != blank})
+    assert {field: finding.code for field, finding in answer.errors.items()} == {f"fill.{blank}": "blank-open-asked"}
+    assert isinstance(await empty.adopt(**charity, fill=answers), Adopted)
+
+
 @each(
     ("changes", "field", "code"),
     [
