@@ -181,6 +181,18 @@ class Sitting(Fact):
         return self.has_approved_minutes and bool(self.void_approvals) and not self.valid_approvals
 
     @property
+    def valid_approver(self) -> str | None:
+        """The ID of the meeting that dates its minutes, once an approval has been void. It has stood the longest."""
+        return next(iter((self.valid_approvals or "").split()), None)
+
+    @property
+    def validly_approved_at(self) -> datetime | None:
+        """When the time to release and copy its minutes starts. An approval that proved void does not start it."""
+        if self.minutes_approved_at is None or self.needs_new_approval:
+            return None
+        return max(self.minutes_approved_at, self.approving_meeting_at or self.minutes_approved_at)
+
+    @property
     def awaits_approval(self) -> bool:
         return not self.has_approved_minutes or self.needs_new_approval
 

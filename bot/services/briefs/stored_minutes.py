@@ -74,7 +74,7 @@ def find_readers_copy(
     edition = next((edition for edition in editions if _can_read_edition(tx, edition, reader.person)), None)
     if edition is None:
         return ReadersCopy(problem=NOW_CONFIDENTIAL)
-    copies, valid = {}, (sitting.valid_approvals or "").split()
+    copies, valid = {}, sitting.valid_approver
     for language, commitment in edition.hashes.items():
         copy = load_copy(tx, commitment)
         if copy is None:
@@ -87,7 +87,7 @@ def find_readers_copy(
         results={decision: result for decision, result in stored.results.items() if decision in edition.decisions},
         corrections=stored.corrections,
         awaited=stored.awaited,
-        approved_again_by=tx.meeting(valid[0]) if sitting.void_approvals and valid else None,
+        approved_again_by=tx.meeting(valid) if sitting.void_approvals and valid else None,
     )
 
 

@@ -9,7 +9,7 @@ from datetime import datetime
 from bot.services.agenda.automatic_items import return_minutes_to_agenda
 from bot.services.corrections.meeting_record import load_timeline
 from bot.services.meetings.quorum import quorum_at
-from bot.services.minutes.minutes import mark_approval, record_approval
+from bot.services.minutes.minutes import date_by_valid_approval, mark_approval, record_approval
 from bot.services.minutes.stored import StoreCopies
 from bot.services.participants.meeting_facts import MeetingFacts
 from bot.services.participants.meeting_roles import load_meeting
@@ -49,8 +49,9 @@ def follow_approval(
     if earlier is None or approval is None:
         raise LookupError(effect.minutes)
     if not effect.is_quorate:
-        mark_approval(tx, earlier, ident, is_valid=False)
+        earlier = mark_approval(tx, earlier, ident, is_valid=False)
         tx.log(earlier.body.id, "slack:minutes:approval-voided", {"meeting": effect.minutes, "by_meeting": ident})
+        date_by_valid_approval(tx, earlier, store_copies)  # Another meeting may have approved them too.
         return_minutes_to_agenda(tx, approving)
     elif (entry := find_entry(tx, approving.meeting, effect.minutes)) is not None and entry.is_correct is None:
         mark_approval(tx, earlier, ident, is_valid=None)

@@ -1,7 +1,7 @@
 """Store a meeting's minutes for every kind of reader: the draft when it is sent, and that draft when approved."""
 
 import hashlib
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Protocol
@@ -69,6 +69,8 @@ class Renderer(Protocol):
 
     def mark_approved(self, paper: Paper, brief: MeetingBrief, checkpoint: Checkpoint | None) -> Paper: ...
 
+    def change_approval_date(self, paper: Paper, brief: MeetingBrief) -> Paper: ...
+
     def mark_as_earlier(self, paper: Paper, source: Source, *, is_confidential: bool) -> Paper: ...
 
     def describe_withheld(self, language: str) -> str: ...
@@ -87,7 +89,10 @@ class StoreEarlierMinutes:
 
 
 def store_minutes(tx: Transaction, meeting: str, *, renderer: Renderer) -> None:
-    """Store the draft that is being sent or corrected, or mark it as approved. The caller has locked the meeting."""
+    """Store the draft that is being sent or corrected, or mark it as approved. The caller has locked the meeting.
+
+    Minutes that are marked already get the date of the approval that has replaced a void one.
+    """
     brief = _load_brief(tx, meeting)
     if brief is not None:
         omitted = find_minor_corrections(tx, meeting) if _is_approved(brief) else ()
@@ -163,7 +168,9 @@ def _store(
     tx: Transaction, brief: MeetingBrief, draft: StoredMinutes | None, renderer: Renderer, omitted: Collection[str]
 ) -> None:
     file = draft.file if draft is not None else None
-    if draft is not None and is_current(tx, draft):
+    if draft is not None and draft.is_approved:
+        stored = _revise_copies(tx, draft, lambda paper, *_: renderer.change_approval_date(paper, brief))
+    elif draft is not None and is_current(tx, draft):
         if not _is_approved(brief):
             return  # A numbered draft keeps its words. A request that was declined is noted beneath it.
         stored = _approve(tx, draft, brief, renderer, omitted)
@@ -239,23 +246,34 @@ def _approve(
     checkpoint = latest_checkpoint(tx, brief.body.id)
     sources = {_identify(edition): edition for edition in list_editions(tx, brief)} if brief.corrections else {}
 
-    def revise_copy(edition: Edition, language: str) -> str:
-        copy = load_copy(tx, edition.hashes[language])
-        if copy is None:
-            return edition.hashes[language]  # It has been altered, and stays unreadable.
-        paper, source = copy.unpack(), sources.get(_identify(edition))
+    def approve_copy(paper: Paper, edition: Edition, language: str) -> Paper:
+        source = sources.get(_identify(edition))
         if source is not None and source.brief.corrections:
             listed = tuple(row for row in source.brief.corrections if row.id not in omitted)
             source = replace(source, brief=replace(source.brief, corrections=listed))
             paper = renderer.update_corrections(paper, source, language)
-        return save_copy(tx, replace(copy, tree=packed(renderer.mark_approved(paper, brief, checkpoint))))
+        return renderer.mark_approved(paper, brief, checkpoint)
+
+    corrections = tuple(correction.id for correction in brief.corrections)
+    return replace(_revise_copies(tx, draft, approve_copy), is_approved=True, corrections=corrections)
+
+
+def _revise_copies(
+    tx: Transaction, stored: StoredMinutes, revise: Callable[[Paper, Edition, str], Paper]
+) -> StoredMinutes:
+    """Save a new copy of each edition in each language, and return the minutes with the new hashes."""
+
+    def revise_copy(edition: Edition, language: str) -> str:
+        copy = load_copy(tx, edition.hashes[language])
+        if copy is None:
+            return edition.hashes[language]  # It has been altered, and stays unreadable.
+        return save_copy(tx, replace(copy, tree=packed(revise(copy.unpack(), edition, language))))
 
     editions = tuple(
         replace(edition, hashes={language: revise_copy(edition, language) for language in edition.hashes})
-        for edition in draft.editions
+        for edition in stored.editions
     )
-    corrections = tuple(correction.id for correction in brief.corrections)
-    return replace(draft, is_approved=True, editions=editions, corrections=corrections)
+    return replace(stored, editions=editions)
 
 
 def _identify(edition: Edition | EditionBrief) -> tuple[object, ...]:

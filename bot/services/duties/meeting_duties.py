@@ -212,7 +212,7 @@ def after(here: BodyThatDay, meeting: Meeting, following: Meeting | None) -> Ite
 
 
 def _find_unreleased_approval(sitting: Sitting) -> datetime | None:
-    return None if sitting.released_at or sitting.needs_new_approval else sitting.minutes_approved_at
+    return None if sitting.released_at else sitting.validly_approved_at
 
 
 def release_for_site(here: BodyThatDay, meeting: Meeting) -> Iterator[Duty]:

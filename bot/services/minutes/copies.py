@@ -107,8 +107,7 @@ def copying_of(tx: Transaction, house: MeetingFacts) -> Copying | None:
     if duty is None:
         return None
     zone = ZoneInfo(house.terms.time_zone)
-    approved_at = None if house.sitting.needs_new_approval else house.sitting.minutes_approved_at
-    begins = approved_at if duty.name == COPIES else house.meeting.held_at
+    begins = house.sitting.validly_approved_at if duty.name == COPIES else house.meeting.held_at
     due = None if begins is None else _due(house, duty, begins.astimezone(zone).date())
     recipients = _list_recipients(tx, house, duty.to)
     waiting = not recipients or any(recipient.copied_at is None for recipient in recipients)

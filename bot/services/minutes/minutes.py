@@ -43,7 +43,7 @@ from bot.services.shared_writes.meeting_messages import (
 )
 from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
 from bot.services.shared_writes.sittings import change, tick
-from storage.facts import Act, Checkpoint, ItemKind, Meeting, MinutesState, SittingState
+from storage.facts import Act, Checkpoint, ItemKind, Meeting, MinutesState, Sitting, SittingState
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 from storage.facts.record_corrections import CorrectionState
 from storage.message_keys import make_key, name_confirmed_minutes, name_draft_minutes
@@ -314,6 +314,7 @@ def record_approval(
         meeting = mark_approval(tx, meeting, approving.meeting.id, is_valid=True)
     if meeting.sitting.minutes is MinutesState.APPROVED:  # An approval without a quorum has already fixed the text.
         tx.log(meeting.body.id, "slack:minutes:approved", data)
+        date_by_valid_approval(tx, meeting, store_copies)
     elif is_outside:
         meeting = change(tx, meeting, approved_outside_at=approving.meeting.held_at)
         tx.log(meeting.body.id, "slack:minutes:approved-outside", data)
@@ -340,6 +341,28 @@ def mark_approval(tx: Transaction, meeting: MeetingFacts, approving: str, *, is_
     void = update(meeting.sitting.void_approvals, is_listed=is_valid is False)
     valid = update(meeting.sitting.valid_approvals, is_listed=is_valid is True)
     return change(tx, meeting, void_approvals=void, valid_approvals=valid)
+
+
+def date_by_valid_approval(tx: Transaction, meeting: MeetingFacts, store_copies: StoreCopies | None) -> None:
+    """Give approved minutes the date of the meeting whose approval stands, if they have that of a void one."""
+    sitting = meeting.sitting
+    valid = tx.meeting(sitting.valid_approver) if sitting.valid_approver else None
+    if valid is None:
+        return
+    if sitting.approved_outside_at is not None:
+        change(tx, meeting, approved_outside_at=valid.held_at)
+    elif sitting.minutes is MinutesState.APPROVED and not _is_dated_by(tx, sitting, valid):
+        change(tx, meeting, approving_meeting_at=valid.held_at)
+        if store_copies is not None:
+            store_copies(tx, meeting.meeting.id)
+
+
+def _is_dated_by(tx: Transaction, sitting: Sitting, approving: Meeting) -> bool:
+    if sitting.approving_meeting_at is not None:
+        return sitting.approving_meeting_at == approving.held_at
+    # Earlier releases stored only when the text was fixed, which was before any second approving meeting began.
+    later, fixed_at = tx.sitting(approving.id), sitting.minutes_approved_at
+    return later is not None and later.began_at is not None and fixed_at is not None and later.began_at <= fixed_at
 
 
 def _list_recipients(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:

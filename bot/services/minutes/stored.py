@@ -1,6 +1,6 @@
 """Store the draft minutes that members were sent and the text that was approved, and erase words from them.
 
-Nothing but an erasure ever changes an approved text.
+Nothing but an erasure ever changes a validly approved text. If an approval proves void, the next one changes its date.
 """
 
 import json

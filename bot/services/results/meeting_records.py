@@ -72,9 +72,9 @@ def find_approval(tx: Transaction, item: AgendaItem) -> Approval | None:
     if entry is not None and entry.is_correct is not False:
         approval = Approval(is_outside=entry.kind is EntryKind.OUTSIDE_MINUTES, is_waiting=is_waiting(tx, entry))
         return approval if entry.is_correct or approval.is_waiting or earlier.is_approval_void(meeting.id) else None
-    is_outside = earlier.approved_outside_at == meeting.held_at
     if approvers := f"{earlier.void_approvals or ''} {earlier.valid_approvals or ''}".split():
-        return Approval(is_outside=is_outside) if meeting.id in approvers else None
+        return Approval(is_outside=earlier.approved_outside_at is not None) if meeting.id in approvers else None
+    is_outside = earlier.approved_outside_at == meeting.held_at
     approved, closed = earlier.minutes_approved_at, sitting.closed_at if sitting else None
     was_in_time = approved is not None and (closed is None or approved <= closed)
     return Approval(is_outside=is_outside) if is_outside or was_in_time else None

@@ -44,21 +44,40 @@ def mark_approved(paper: Paper, brief: MeetingBrief, checkpoint: Checkpoint | No
 
     The draft may use an earlier layout or wording, so its parts are recognised by their `look`.
     """
-    words, approved_at = get_words_of(paper), brief.sitting.approval_dated_at or brief.now
-    day = words.date(approved_at, brief.meeting.zone)
     parts: list[Part] = list(paper.parts)
     if isinstance(lead := parts[0], Para) and lead.look == "lead":
         # Drop the invitation to request corrections, and keep any line in the other language.
         kept = tuple(run for run in lead.runs if run.lang)
         parts[:1] = [replace(lead, runs=kept)] if kept else []
-    approval = Para(runs=runs(words.say("paper-approved-on", day=day), words))
+    paper, approval = _date_approval(paper, brief)
     # Each part of the minutes has its own lines to sign on.
-    groups = groupby(parts, key=lambda part: isinstance(part, Para) and part.look == "signature")
+    groups = groupby(parts, key=_is_signature)
     parts = [part for is_signature, group in groups for part in ([approval, *group] if is_signature else group)]
+    return add_verification_code(replace(paper, parts=tuple(parts)), checkpoint, get_words_of(paper))
+
+
+def change_approval_date(paper: Paper, brief: MeetingBrief) -> Paper:
+    """Return approved minutes with the date of the approval that now stands, and otherwise as they were."""
+    paper, approval = _date_approval(paper, brief)
+    words, pairs = get_words_of(paper), list(enumerate(pairwise(paper.parts)))
+    places = {at for at, (part, following) in pairs if _is_signature(following) and not _is_signature(part)}
+    if not places:  # Approved minutes in the first layout have no lines to sign on.
+        places = {at + 1 for at, (part, _) in pairs if _is_heading(part, "paper-approval", words)}
+    return replace(paper, parts=tuple(approval if at in places else part for at, part in enumerate(paper.parts)))
+
+
+def _date_approval(paper: Paper, brief: MeetingBrief) -> tuple[Paper, Para]:
+    """Return the paper with the date of approval in its status, and the sentence that goes above a signature."""
+    words, approved_at = get_words_of(paper), brief.sitting.approval_dated_at or brief.now
+    day = words.date(approved_at, brief.meeting.zone)
     _, separator, which_parts = paper.status.partition(" · ")
     status = f"{words.say('paper-status-approved', day=day)}{separator}{which_parts}"
-    approved = replace(paper, status=status, at=approved_at, parts=tuple(parts))
-    return add_verification_code(approved, checkpoint, words)
+    approval = Para(runs=runs(words.say("paper-approved-on", day=day), words))
+    return replace(paper, status=status, at=approved_at), approval
+
+
+def _is_signature(part: Part) -> bool:
+    return isinstance(part, Para) and part.look == "signature"
 
 
 def copy_corrections(paper: Paper, source: Paper) -> Paper:
@@ -126,7 +145,7 @@ def current_minutes(brief: MeetingBrief, words: Words) -> Paper:
 
 
 def _add_void_approval(paper: Paper, brief: MeetingBrief, stored: ReadersCopy, words: Words) -> Paper:
-    """The stored status gives the day of the first approval, so say at once if that one had no quorum."""
+    """Say at once if an approval had no quorum. Until another replaces it, the stored text gives its date."""
     if brief.sitting.needs_new_approval:
         note = words.say("stored-minutes-inquorate")
     elif (again := stored.approved_again_by) is not None:
@@ -228,6 +247,9 @@ class MinutesRenderer:
 
     def mark_approved(self, paper: Paper, brief: MeetingBrief, checkpoint: Checkpoint | None) -> Paper:
         return mark_approved(paper, brief, checkpoint)
+
+    def change_approval_date(self, paper: Paper, brief: MeetingBrief) -> Paper:
+        return change_approval_date(paper, brief)
 
     def mark_as_earlier(self, paper: Paper, source: Source, *, is_confidential: bool) -> Paper:
         """Add a note that says where the text of older stored minutes came from.

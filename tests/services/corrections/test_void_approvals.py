@@ -1,28 +1,34 @@
 """A correction can show that minutes were approved without a quorum, which in a cluster is 6 of its 12 members."""
 
 import re
-from datetime import timedelta
+from dataclasses import replace
+from datetime import date, timedelta
 
 import pytest
 
-from bot.handlers.core.meeting_answers import approve_and_store, send_and_store
+from bot.documents.model.kept import said_in
+from bot.handlers.core.meeting_answers import answer_corrections_and_store, approve_and_store, send_and_store
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.briefs.corrections import CorrectingQuery, read_correcting
 from bot.services.console.screen import read_console
-from bot.services.corrections.confirming import DropCorrection, drop_correction, list_waiting
+from bot.services.corrections.confirming import AnswerCorrections, DropCorrection, drop_correction, list_waiting
 from bot.services.duties.tasks import to_do
 from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.minutes.copies import ReleaseMinutes, release_minutes
 from bot.services.minutes.corrections import AmendNotes, amend_notes
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
+from bot.services.minutes.stored import find_stored, load_copy
 from bot.services.participants.meeting_facts import MeetingQuery
 from bot.text import words
 from bot.views.console.screen import render_console
 from bot.views.corrections.wording import describe_effects
 from bot.views.minutes.minutes import render_summary
-from storage.facts import ItemKind, ItemState, MinutesState, PresenceState
+from bot.views.papers import original_minutes
+from bot.views.papers.stored_minutes import MinutesRenderer
+from storage.facts import ItemKind, ItemState, MinutesState, PresenceState, Sitting
 from tests.services.corrections.helpers.next_meeting import approve, start_next
+from tests.services.minutes.stored_world import change
 from tests.services.registers.helpers.publication import start as start_publishing
 from tests.support.services import past_meeting_world as past
 from tests.support.services.corrections.correcting import (
@@ -33,6 +39,7 @@ from tests.support.services.corrections.correcting import (
     draft,
     hold_meeting,
     never_there,
+    read,
     was_there,
 )
 from tests.support.services.inbox import Inbox
@@ -62,7 +69,8 @@ async def close(world, meeting):
 
 async def put_right(world, meeting, *changes):
     assert await correct(world, meeting, *changes), "it must wait for a second person"
-    accepted(await confirm(world, meeting))
+    shown = (await read(world, meeting)).waiting.fingerprint
+    accepted(await world.do(answer_corrections_and_store, AnswerCorrections, LEAD, meeting=meeting, shown=shown))
 
 
 async def call_third(world):
@@ -104,8 +112,8 @@ async def test_the_quorum_is_counted_among_those_who_were_there_for_the_approval
         await here(world, second, TEN[1], PresenceState.LEFT)
     await close(world, second)
     item = await find_item(world, second, first)
-    change = never_there("gp") if missed == "the meeting" else was_there("gp", item)
-    assert await correct(world, second, change) is (expected == VOID)
+    correction = never_there("gp") if missed == "the meeting" else was_there("gp", item)
+    assert await correct(world, second, correction) is (expected == VOID)
     assert await read_verdicts(world, first, second) == STANDS
     if expected == VOID:
         accepted(await confirm(world, second))
@@ -155,11 +163,92 @@ async def test_the_next_meeting_approves_the_same_text_again(world, tmp_path, th
         "They were validly approved on Thursday 11 March 2027."
     )
     again = await read_minutes(world, first)
+    text, dates = re.subn("([Aa]pproved on) Thursday 14 January 2027", r"\1 Thursday 11 March 2027", text)
+    assert dates == 2, "the status, and the line above the signature"
     assert (note in again, again.replace(f"{note}\nnote", "").split()) == (True, text.split())
     assert f"{RESOLVED} of the meeting on 3 December 2026" in await read_minutes(world, third)
     assert NO_QUORUM in await read_minutes(world, second)
     accepted(await release(world, first))
     assert await audit(world, tmp_path) == ""
+
+
+async def approve_twice(world, **answer):
+    """Return a meeting, the one whose approval of its minutes was void, and the quorate one that approved them."""
+    first, second = await hold_two(world, **answer)
+    await close(world, second)
+    await put_right(world, second, never_there("gp"))
+    third = await call_third(world)
+    await start_third(world, third, others=5)
+    accepted(await world.do(approve_and_store, ApproveMinutes, LEAD, meeting=first, **answer))
+    await close(world, third)
+    return first, second, third
+
+
+async def read_stored(world, meeting):
+    return await world.look(lambda tx: find_stored(tx, world.body, meeting))
+
+
+async def list_stored_dates(world, meeting):
+    """Return the days of approval that each stored copy gives, in its status and above its signature."""
+    hashes = [name for edition in (await read_stored(world, meeting)).editions for name in edition.hashes.values()]
+    papers = await world.look(lambda tx: [load_copy(tx, name).unpack() for name in hashes])
+    pattern = r"(?:[Aa]pproved on|Cymeradwywyd)[^\d\n]*(\d+ \w+)"
+    return {tuple(re.findall(pattern, said_in(paper).replace("\N{NO-BREAK SPACE}", " "))) for paper in papers}
+
+
+JANUARY = {("14 January", "14 January"), ("14 Ionawr", "14 Ionawr")}
+MARCH = {("11 March", "11 March"), ("11 Mawrth", "11 Mawrth")}
+
+
+async def test_every_stored_copy_gives_the_meeting_whose_approval_stands(world, tmp_path):
+    first, second, third = await approve_twice(world)
+    assert await list_stored_dates(world, first) == MARCH
+    stored = await read_stored(world, first)
+    await put_right(world, second, was_there("gp"))
+    assert await read_stored(world, first) == stored, "they were validly approved in March"
+    await put_right(world, third, never_there("gp"))
+    assert await list_stored_dates(world, first) == JANUARY
+    assert "validly approved on Thursday 14 January 2027" in await read_minutes(world, first)
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("is_from_earlier_release", [False, True])
+async def test_an_approval_that_is_restored_keeps_its_stored_hashes(world, is_from_earlier_release):
+    first, second = await hold_two(world)
+    await close(world, second)
+    if is_from_earlier_release:
+        await change(world, lambda tx: tx.update(Sitting, first, approving_meeting_at=None))
+    stored = await read_stored(world, first)
+    await put_right(world, second, never_there("gp"))
+    await put_right(world, second, was_there("gp"))
+    assert await read_stored(world, first) == stored
+
+
+async def test_minutes_in_the_first_layout_are_dated_again_too(world):
+    first, _ = await hold_two(world)
+    brief = await look(world, first)
+    paper = original_minutes.minutes(brief, words())
+    later = replace(brief, sitting=replace(brief.sitting, approving_meeting_at=HELD + timedelta(days=98)))
+    text = said_in(MinutesRenderer().change_approval_date(paper, later)).replace("\N{NO-BREAK SPACE}", " ")
+    assert re.findall("[Aa]pproved on Thursday (.*) 2027", text) == ["11 March", "11 March"]
+
+
+async def test_outside_minutes_give_the_meeting_whose_approval_stands_and_quorates_stay_a_draft(world):
+    first, second, third = await approve_twice(world, is_outside=True)
+    await put_right(world, second, was_there("gp"))
+    assert (await world.look(lambda tx: tx.sitting(first))).minutes is MinutesState.DRAFT
+    await put_right(world, second, never_there("gp"))
+    assert "outside Quorate were approved on Thursday 11 March 2027" in await read_minutes(world, first)
+    await put_right(world, second, was_there("gp"))
+    await put_right(world, third, never_there("gp"))
+    assert "outside Quorate were approved on Thursday 14 January 2027" in await read_minutes(world, first)
+
+
+async def test_the_task_to_release_them_starts_at_the_valid_approval(world):
+    await approve_twice(world)
+    await start_publishing(world)
+    tasks = await world.look(lambda tx: to_do(tx, tx.body(world.body), world.now, world.now + timedelta(days=30)))
+    assert [task.since.date() for task in tasks if task.act == "minutes-release"] == [date(2027, 3, 11)]
 
 
 async def test_they_return_to_an_agenda_that_had_them_while_their_approval_waited(world):
