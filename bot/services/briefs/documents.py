@@ -188,15 +188,21 @@ def _load_for_body(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Ref
     if query.document is not Document.EVIDENCE:  # A batch keeps what it reads, and an export reads everything.
         read_bodies(tx, [body])
     asked = _build_context(tx, query, body)
+    if not _can_have(tx, query, asked):
+        return Refusal(finding=_make_finding(code="file-not-for-you"))
+    return _load_allowed(tx, query, asked)
+
+
+def _load_allowed(tx: Transaction, query: DocumentQuery, asked: Asked) -> DocumentBrief | Refusal:
+    body = asked.body
     about: FinancialLog | ReportBrief | Registers | EvidenceBrief | Asked | None
     if query.document is Document.REPORT:
-        allowed = query.owed or may_read(tx, body, query.about, query.act.person)
-        if allowed and above(tx, body) is None:
+        if above(tx, body) is None:
             return Refusal(finding=not_met(asked.terms, "no-parent", "membership"))
-        about = report(tx, asked, query.about) if allowed else None
+        about = report(tx, asked, query.about)
         day = about.asked.last.isoformat() if about is not None else ""
     elif query.document is Document.LOG:
-        about = financial_log(tx, asked) if query.owed or asked.sees(Shown.BUDGETS) else None
+        about = financial_log(tx, asked)
         first, last = asked.year
         day = str(first.year) if first.year == last.year else f"{first.year}-{last:%y}"
     elif query.document is Document.EVIDENCE:
@@ -205,14 +211,38 @@ def _load_for_body(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Ref
             return Refusal(finding=export)
         about = export
     elif query.document is Document.EARLIER:
-        about, day = asked if query.owed or check_role("earlier", asked.roles, asked.terms) is None else None, ""
+        about, day = asked, ""
     else:
         whole = query.document is Document.REGISTERS
         which = frozenset(Register) if whole else frozenset({Register(query.document)})
-        about, day = registers(tx, asked, which) if query.owed or asked.roles else None, asked.last.isoformat()
+        about, day = registers(tx, asked, which), asked.last.isoformat()
     if about is None or (isinstance(about, Registers) and about.nothing):
         return Refusal(finding=_make_finding(code="file-not-for-you"))
     return DocumentBrief(document=query.document, body=body, day=day, about=about, readers=query.readers)
+
+
+def list_body_documents(tx: Transaction, act: Act, body: Body) -> list[Document]:
+    """List the documents about a whole body that the acting user may have, without loading them."""
+    query = DocumentQuery(act=act, document=Document.LOG)
+    asked = _build_context(tx, query, body)
+    kinds = (Document.LOG, *OF_REGISTERS, Document.REPORT, Document.EVIDENCE, Document.EARLIER)
+    return [kind for kind in kinds if _can_have(tx, replace(query, document=kind), asked)]
+
+
+def _can_have(tx: Transaction, query: DocumentQuery, asked: Asked) -> bool:
+    if query.owed:
+        return True
+    match query.document:
+        case Document.REPORT:
+            return may_read(tx, asked.body, query.about, query.act.person)
+        case Document.LOG:
+            return asked.sees(Shown.BUDGETS)
+        case Document.EVIDENCE:
+            return not asked.reader or asked.sees(Shown.EVIDENCE)
+        case Document.EARLIER:
+            return check_role("earlier", asked.roles, asked.terms) is None
+        case _:
+            return bool(asked.roles)
 
 
 def _load_notice(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refusal:
@@ -259,11 +289,11 @@ def _build_context(tx: Transaction, query: DocumentQuery, body: Body) -> Asked:
 def _load_for_meeting(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refusal:
     meeting = query.about or _choose_meeting(tx, query)
     person = None if query.owed else query.act.person
-    request = MeetingQuery(act=query.act, meeting=meeting, reader=person, channel=query.channel, owed=query.owed)
-    brief = meeting_brief(tx, request) if meeting else None
-    if brief is None:
+    found = check_meeting_documents(tx, query.act, meeting, owed=query.owed) if meeting else None
+    if found is None:
         return refuse_unknown("no-such-meeting-here")
-    if finding := unready(query.document, brief):
+    brief, obstacles = found
+    if finding := obstacles[query.document]:
         return Refusal(finding=finding)
     if query.readers is not Readers.MEMBERS:
         if query.readers is Readers.PUBLIC and brief.sitting.minutes is not MinutesState.APPROVED:
@@ -326,7 +356,18 @@ def _find_enclosures(tx: Transaction, query: DocumentQuery, brief: MeetingBrief)
     return list_enclosures(tx, brief, read_minutes) if has_enclosures else ()
 
 
-def unready(document: Document, brief: MeetingBrief) -> Finding | None:
+def check_meeting_documents(
+    tx: Transaction, act: Act, meeting: str, *, owed: bool = False
+) -> tuple[MeetingBrief, dict[Document, Finding | None]] | None:
+    """Return a meeting, with why the user can't have each of its documents, or None if they may not know of it.
+
+    Being in the channel doesn't count, because a file is requested in a form and rendered when it is delivered.
+    """
+    brief = meeting_brief(tx, MeetingQuery(act=act, meeting=meeting, reader=None if owed else act.person, owed=owed))
+    return None if brief is None else (brief, {kind: _find_obstacle(kind, brief) for kind in OF_A_MEETING})
+
+
+def _find_obstacle(document: Document, brief: MeetingBrief) -> Finding | None:
     """Return why a meeting's document is not available to this reader, or None if it is."""
     if document in (Document.AGENDA, Document.PACK):
         return None if Shown.AGENDA in brief.shown else _make_finding(code="file-not-for-you")

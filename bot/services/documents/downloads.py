@@ -10,17 +10,20 @@ from datetime import date, datetime
 from bot.documents.model.kept import unpacked
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.parts import APRIL
-from bot.services.briefs.documents import OF_REGISTERS, Document, DocumentQuery, document, unready
-from bot.services.briefs.meeting import meeting_brief
-from bot.services.briefs.papers import may_read
+from bot.services.briefs.documents import (
+    Document,
+    DocumentQuery,
+    check_meeting_documents,
+    document,
+    list_body_documents,
+)
 from bot.services.briefs.stored_minutes import ALTERED, FileQuery, read_file_data
-from bot.services.checks.permissions import Role, check_role
 from bot.services.checks.visibility import Shown, can_see
 from bot.services.participants.body_roles import bodies_for, body_asked
 from bot.services.participants.body_roles import roles_in as roles_in_body
 from bot.services.participants.decision_roles import SECRETARIAT
-from bot.services.participants.meeting_facts import MeetingQuery
 from bot.services.participants.meeting_roles import load_meeting
+from bot.services.participants.viewers import drop_one_off_alternate_role
 from bot.services.registers.financial_log import list_log_years
 from bot.services.registers.scope import Asked
 from bot.services.shared_writes.files import FILE, ORIGINAL, Tongue, Wanted, send_file
@@ -106,8 +109,9 @@ def offered(tx: Transaction, query: OfferQuery) -> tuple[Offer, ...]:
     """List the documents that the user can download: of current meetings, of the whole body, then past minutes."""
     decision = tx.decision(query.about) if query.about else None
     if decision is not None and (body := tx.body(decision.body)) is not None:
+        brief = document(tx, DocumentQuery(act=query.act, document=Document.NOTICE, about=decision.id))
         notice = Offer(document=Document.NOTICE, body=body, about=decision.id, ref=decision.ref)
-        return (notice, *_list_body_offers(tx, body, query))
+        return (*(() if isinstance(brief, Refusal) else (notice,)), *_list_body_offers(tx, body, query))
     named = query.about.removeprefix("=") if query.about.startswith("=") else ""
     if query.about and not named:
         facts = load_meeting(tx, query.about, lock=False)
@@ -130,7 +134,8 @@ def offered(tx: Transaction, query: OfferQuery) -> tuple[Offer, ...]:
 
 def _list_past_minutes(tx: Transaction, body: Body, query: OfferQuery, skip: set[str]) -> list[Offer]:
     """Offer all the minutes that the reader can have, however many meetings have followed."""
-    roles, sittings = roles_in_body(tx, body, query.act.person), tx.sittings(body.id)
+    person, sittings = query.act.person, tx.sittings(body.id)
+    roles = drop_one_off_alternate_role(tx, body.id, person, roles_in_body(tx, body, person))
     if not can_see(Shown.MINUTES, roles):
         return []
     readable = {sitting.meeting for sitting in sittings if sitting.minutes is not MinutesState.NONE}
@@ -156,10 +161,10 @@ def _has_part_two(tx: Transaction, meeting: str, query: OfferQuery) -> bool:
 
 def _list_meeting_offers(tx: Transaction, meeting: str, query: OfferQuery) -> list[Offer]:
     """List a meeting's available documents. Minutes come first, because people usually want them."""
-    person = query.act.person
-    brief = meeting_brief(tx, MeetingQuery(act=query.act, meeting=meeting, reader=person, channel=query.channel))
-    if brief is None:
+    found = check_meeting_documents(tx, query.act, meeting)
+    if found is None:
         return []
+    brief, obstacles = found
     held = brief.meeting
     return [
         Offer(
@@ -171,23 +176,17 @@ def _list_meeting_offers(tx: Transaction, meeting: str, query: OfferQuery) -> li
             has_part_two=brief.has_part_two,
         )
         for kind in (Document.MINUTES, Document.NOTE, Document.AGENDA, Document.PACK)
-        if unready(kind, brief) is None
+        if obstacles[kind] is None
     ]
 
 
 def _list_body_offers(tx: Transaction, body: Body, query: OfferQuery) -> list[Offer]:
-    roles = roles_in_body(tx, body, query.act.person)
-    if not roles:
+    if not roles_in_body(tx, body, query.act.person):
         return []
-    barred = {Document.LOG} if not can_see(Shown.BUDGETS, roles) else set()
-    barred |= {Document.REPORT} if not may_read(tx, body, "", query.act.person) else set()
-    barred |= {Document.EVIDENCE} if not can_see(Shown.EVIDENCE, roles) else set()
-    barred |= {Document.EARLIER} if not _can_import_earlier(tx, body, roles) else set()
-    kinds = (Document.LOG, *OF_REGISTERS, Document.REPORT, Document.EVIDENCE, Document.EARLIER)
     return [
         _offer_log(tx, body) if kind is Document.LOG else Offer(document=kind, body=body)
-        for kind in kinds
-        if kind not in barred
+        for kind in list_body_documents(tx, query.act, body)
+        if kind is not Document.EARLIER or not tx.earlier_marks(body.id)
     ]
 
 
@@ -195,11 +194,6 @@ def _offer_log(tx: Transaction, body: Body) -> Offer:
     asked = Asked(body=body, terms=tx.terms(body.terms), now=tx.now())
     years, first = list_log_years(tx, asked), asked.year[0]
     return Offer(document=Document.LOG, body=body, years=years, current_year=first.year, year_start_month=first.month)
-
-
-def _can_import_earlier(tx: Transaction, body: Body, roles: frozenset[Role]) -> bool:
-    """Return whether these roles may import earlier records, and none have been imported yet."""
-    return check_role("earlier", roles, tx.terms(body.terms)) is None and not tx.earlier_marks(body.id)
 
 
 def ask_file(tx: Transaction, command: AskFile) -> FileAsked | Refusal:
