@@ -134,6 +134,10 @@ class BodiesFile(_Strict):
     bodies: list[BodyEntry]
 
 
+FILE_KEYS = frozenset(("bodies", key) for key in ("terms", "people", "earlier"))
+"""The keys of a committees file whose values are paths."""
+
+
 def problems_in(bodies: tuple[BodyEntry, ...], beside: Path) -> Iterator[Problem]:
     """Yield a Problem for each invalid value in the committee entries, saying what to write instead."""
     for number, body in enumerate(bodies):
@@ -151,11 +155,11 @@ def problems_in(bodies: tuple[BodyEntry, ...], beside: Path) -> Iterator[Problem
                 yield Problem((*location, "meetings", place, "held"), message, meeting.held)
         yield from _check_terms(body.terms, (*location, "terms"), beside)
         if body.people is not None and (reason := _find_read_error(beside / body.people, _check_people_list)):
-            yield Problem((*location, "people"), reason, body.people)
+            yield Problem((*location, "people"), reason, body.people, names_file=True)
         if body.earlier is not None and (
             reason := _find_read_error(beside / body.earlier, lambda data: read_workbook(data, is_wanted))
         ):
-            yield Problem((*location, "earlier"), reason, body.earlier)
+            yield Problem((*location, "earlier"), reason, body.earlier, names_file=True)
 
 
 def holders(places: Mapping[str, str | ContactEntry | None]) -> dict[str, str]:
@@ -255,7 +259,9 @@ def _check_terms(source: str, path: tuple[str | int, ...], beside: Path) -> Iter
         for line, problem in error.problems:
             where = f"{error.name}:{line}: " if line else ""
             message = str(Problem(problem.path, problem.message)) if line else problem.message
-            yield Problem(path, f"{where}{message}", problem.value or ("" if line else source), problem.near)
+            yield Problem(
+                path, f"{where}{message}", problem.value if line else source, problem.near, names_file=not line
+            )
 
 
 class DeclinedError(Exception):

@@ -12,6 +12,7 @@ from pydantic import ValidationError
 
 from bot.adoption import (
     EXAMPLE,
+    FILE_KEYS,
     TEAM,
     BodiesFile,
     BodyEntry,
@@ -84,7 +85,7 @@ def _read_file(path: Path, *, look: bool = True) -> tuple[Document, tuple[BodyEn
     Keys other than `bodies` are for the demo, and are ignored. With `look`, also check the values and the files that
     they name.
     """
-    document = read_yaml(read_file(path), str(path))
+    document = read_yaml(read_file(path), str(path), file_keys=FILE_KEYS)
     data = document.data if isinstance(document.data, dict) else {}
     try:
         bodies = read_bodies({key: value for key, value in data.items() if key == "bodies"})

@@ -160,7 +160,7 @@ def _load_inputs(file: str, cases: Sequence[Path]) -> Asked:
     if file in MODELS:
         return _add_cases(read_terms_document(file), cases)
     path = Path(file)
-    document = read_yaml(read_file(path), file)
+    document = read_yaml(read_file(path), file, file_keys={("terms",)})
     if not isinstance(document.data, Mapping) or "cases" not in document.data:
         return _add_cases(document, cases or beside(path))
     return _add_cases(read_terms_document(str(document.data.get("terms")), relative_to=path.parent), [path, *cases])

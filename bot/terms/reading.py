@@ -23,7 +23,8 @@ def read_terms_document(name_or_path: str, relative_to: Path | None = None) -> D
         text = resources.files("bot.terms").joinpath(f"{name_or_path}.yaml").read_text("utf-8")
         return read_yaml(text, f"{name_or_path}.yaml")
     if not name_or_path.lower().endswith((".yaml", ".yml")):
-        problem = Problem((), "are neither shipped terms nor a .yaml file", name_or_path, near(name_or_path, MODELS))
+        message = "are neither shipped terms nor a .yaml file"
+        problem = Problem((), message, name_or_path, near(name_or_path, MODELS), names_file=True)
         raise ReadingError("terms", [(0, problem)])
     path = Path(name_or_path) if relative_to is None else relative_to / name_or_path
     return read_yaml(read_file(path), str(path))

@@ -6,7 +6,8 @@ With `yaml.safe_load`, clause 3.10 would become 3.1, NO would become false, and 
 import json
 import re
 import unicodedata
-from collections.abc import Iterable, Iterator, Mapping
+from bisect import bisect_right
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -20,6 +21,10 @@ from bot.rules.parsing.text import decode_text
 _FENCE = re.compile(r"[ \t]*(?:```|~~~)[\w.+-]*[ \t]*")
 _INVISIBLE = re.compile("[\u200b\u2060\ufeff\u200e\u200f\u202a-\u202e\u2066-\u2069\u00ad]")
 _NO_BREAK_SPACES = re.compile("[\u00a0\u2007\u202f]")
+_LINE_END = re.compile("\r\n|[\r\n\x85\u2028\u2029]")
+"""What the parser counts as the end of a line."""
+_BLANK = rf"(?:\s|{_INVISIBLE.pattern})"
+_MARGIN = re.compile(rf"\A{_BLANK}+|(?<!{_BLANK}){_BLANK}++\Z")
 _TAB = re.compile(r" *\t")
 TAB = "starts with a tab: use spaces instead"
 
@@ -49,13 +54,35 @@ def copied(text: str) -> str:
     Accents are composed with their letters (NFC), as macOS may store them apart. Line numbers are preserved, so that
     errors point to the right line.
     """
-    text = unicodedata.normalize("NFC", _INVISIBLE.sub("", text))
-    lines = _NO_BREAK_SPACES.sub(" ", text).split("\n")
+    lines = _clean(text).split("\n")
     non_blank = [at for at, line in enumerate(lines) if line.strip()]
     for at in {*non_blank[:1], *non_blank[-1:]}:
         if _FENCE.fullmatch(lines[at].rstrip("\r")):
             lines[at] = ""
     return "\n".join(lines)
+
+
+def _clean(text: str) -> str:
+    return _NO_BREAK_SPACES.sub(" ", unicodedata.normalize("NFC", _INVISIBLE.sub("", text)))
+
+
+def _read_as_typed(event: yaml.ScalarEvent, original: str) -> yaml.ScalarEvent:
+    """Parse a scalar of the cleaned text again, from the same place in the original. Only its margins are cleaned."""
+    start, end = event.start_mark, event.end_mark
+    if start is None or end is None:
+        return event
+    lines = _LINE_END.split(original)[start.line : end.line + 1]
+    first = _find_column(lines[0], start.column)
+    lines[-1] = lines[-1][: _find_column(lines[-1], end.column)]
+    lines[0] = lines[0][first:]
+    text = "\n".join(_MARGIN.sub(lambda margin: _clean(margin[0]), line) for line in lines)
+    events = yaml.parse(f" {text}", yaml.CSafeLoader)  # At the margin, --- would start a document.
+    return next((typed for typed in events if isinstance(typed, yaml.ScalarEvent)), event)
+
+
+def _find_column(line: str, cleaned_column: int) -> int:
+    """Return the position in a line that has this column once the line is cleaned."""
+    return bisect_right(range(len(line) + 1), cleaned_column, key=lambda length: len(_clean(line[:length]))) - 1
 
 
 def tabbed(text: str, upto: int) -> int:
@@ -114,8 +141,10 @@ class Document:
 class _Events:
     """Builds plain data from the parser's events, so that nothing is ever constructed from tags or aliases."""
 
-    def __init__(self, events: Iterator[yaml.Event]) -> None:
+    def __init__(self, events: Iterator[yaml.Event], original: str, file_keys: Collection[Way]) -> None:
         self.events = events
+        self.original = original
+        self.file_keys = file_keys
         self.lines: dict[Way, int] = {}
         self.problems: list[tuple[int, Problem]] = []
         self.values = 0
@@ -149,6 +178,8 @@ class _Events:
         if getattr(event, "tag", None):
             self._wrong(event, path, "must have no YAML tag", str(getattr(event, "tag", "")))
         if isinstance(event, yaml.ScalarEvent):
+            if self.file_keys and tuple(step for step in path if isinstance(step, str)) in self.file_keys:
+                event = _read_as_typed(event, self.original)
             if event.implicit[0] and unquoted(event.value) is None:
                 self._wrong(event, path, CURLY, event.value)
             return _convert_scalar(event)
@@ -222,15 +253,18 @@ def _convert_scalar(event: yaml.ScalarEvent) -> str | int | bool | None:
     return int(value) if _INTEGER.fullmatch(value) else unquoted(value)
 
 
-def read_yaml(text: str, name: str) -> Document:
+def read_yaml(text: str, name: str, *, file_keys: Collection[Way] = ()) -> Document:
     """Parse YAML text into a `Document`.
+
+    `file_keys` are the places, without list positions, whose values name files. Those are not cleaned up like other
+    text, because a file system tells a composed accent from a decomposed one, and one kind of space from another.
 
     Raise ReadingError if it is invalid, too large or too deep, or has repeated keys, aliases or tags.
     """
     if len(text.encode("utf-8", "surrogatepass")) > MAX_BYTES:
         raise ReadingError(name, [(0, Problem((), f"is larger than {MAX_BYTES // 1024} KiB"))])
-    text = copied(text)
-    events = _Events(yaml.parse(text, Loader=yaml.CSafeLoader))
+    original, text = text, copied(text)
+    events = _Events(yaml.parse(text, Loader=yaml.CSafeLoader), original, file_keys)
     data: Any = None
     try:
         data = events.document()

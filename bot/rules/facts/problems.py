@@ -58,15 +58,21 @@ class Problem:
     message: str
     value: str = ""
     near: str = ""
+    names_file: bool = False
+    """The value is a file's path, which is quoted in full."""
 
     def __str__(self) -> str:
         """Return the problem as one line, without the file name and line number, which only the file reader knows."""
         where = self.where
         if self.message == MISSING and where:
             return f"{where} {MISSING}"
-        value = f" ({_truncate(self.value)!r})" if self.value else ""
+        value = f" ({self._quoted!r})" if self.value else ""
         near = f"; did you mean {self.near!r}?" if self.near else ""
         return f"{where}: {self.message}{value}{near}" if where else f"{self.message}{value}{near}"
+
+    @property
+    def _quoted(self) -> str:
+        return self.value if self.names_file else _truncate(self.value)
 
     @property
     def where(self) -> str:
@@ -75,7 +81,7 @@ class Problem:
 
     def facts(self, line: int = 0) -> dict[str, str | int]:
         """Return the arguments for a translated message about the problem. `line` is its line number, or 0."""
-        arguments = {"message": self.message, "where": self.where, "value": _truncate(self.value), "near": self.near}
+        arguments = {"message": self.message, "where": self.where, "value": self._quoted, "near": self.near}
         return {**arguments, "line": line, "problem": str(self)}
 
 

@@ -48,7 +48,7 @@ class CaseFile:
 
 def read_case_file(path: Path) -> CaseFile:
     """Read a file of cases and the terms that it names. Raise ReadingError with every problem and its line."""
-    document = read_yaml(read_file(path), str(path))
+    document = read_yaml(read_file(path), str(path), file_keys={("terms",)})
     data = document.data
     if not isinstance(data, Mapping):
         raise document.error([Problem((), "must have the keys: " + ", ".join(FILE_KEYS))])
@@ -94,7 +94,7 @@ def _load_terms(document: Document, path: Path) -> Terms:
         if error.name != "terms" and (path.parent / terms_name).is_file():
             raise
         raise document.error(
-            Problem(("terms",), problem.message, problem.value or terms_name, problem.near)
+            Problem(("terms",), problem.message, problem.value or terms_name, problem.near, names_file=True)
             for _, problem in error.problems
         ) from None
     try:
