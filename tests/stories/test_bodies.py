@@ -4,6 +4,9 @@ from datetime import timedelta
 
 import pytest
 
+from bot.services.bodies.members import MembersQuery
+from bot.services.bodies.seating import LEAVES
+from storage.facts import Act
 from tests.support.imports.ticks import tick
 from tests.support.simulated import change_account
 from tests.support.stories.body_set_up import GENERAL, OWN, ROSTER, send_for_activation, set_up, shown, workspace
@@ -194,6 +197,34 @@ async def test_a_deactivated_member_is_told_to_the_secretariat(workspace):
     change_account(workspace.slack.stage.world, "U0DENTAL", kind="deactivated")
     told = await workspace.told("U0SECRETARY", "can’t be reached")
     assert "Dental Collaborative Lead" in told["text"]
+
+
+@pytest.mark.provokes("undeliverable", only="channel_not_found")
+async def test_members_are_told_the_way_back_when_every_officers_account_is_closed(workspace):
+    slack, store = workspace.slack, workspace.demo.bot.store
+
+    async def set_account(user, kind):
+        async def is_stored():
+            return (await store.read(lambda tx, _: tx.person(user), query)).kind == kind
+
+        query = MembersQuery(act=Act(team=slack.stage.world.team_id, person=user, request=""))
+        change_account(slack.stage.world, user, kind=kind)
+        await workspace.until(is_stored, f"the account is {kind}")
+
+    for officer in ("U0LEAD", "U0SECRETARY"):
+        await set_account(officer, "deactivated")
+    await slack.command("U0GP", CHANNEL, "/quorate appoint")
+    assert "ask your Slack administrator to reactivate one" in shown(workspace, "U0GP")[1]
+    await slack.close("U0GP")
+
+    await set_account("U0SECRETARY", "member")
+    asked = await appoint(workspace, place="seat:lead", person="U0ALTERNATE2", agreed="The members")
+    assert "outgoing" in asked.errors
+    assert (await slack.submit("U0SECRETARY", {"outgoing": LEAVES})).result == "clear"
+    await workspace.answer("U0GP", "asks you to agree a change", "handover.agree")
+    await workspace.told("U0ALTERNATE2", "Cluster Lead")
+    await slack.command("U0ALTERNATE2", CHANNEL, "/quorate appoint")
+    assert shown(workspace, "U0ALTERNATE2")[0] == "members.appoint"
 
 
 async def test_somebody_outside_slack_is_entered_changed_and_ended(workspace):

@@ -48,6 +48,7 @@ title-change-terms = Newid y rheolau
 title-appoint = Penodiadau
 appoint-body = Pa bwyllgor?
 appoint-nobody = Dim ond cadeirydd, is-gadeirydd neu ysgrifennydd pwyllgor all wneud hyn.
+    .next = Os yw cyfrif pob un wedi’i gau, gofynnwch i’ch gweinyddwr Slack ailagor un. Yna gall ei berchennog benodi olynwyr.
 appoint-what = Beth sydd wedi newid?
 appoint-what-takes = Mae rhywun yn cael ei benodi
 appoint-what-leaves = Mae rhywun yn gadael

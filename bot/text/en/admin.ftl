@@ -48,6 +48,7 @@ title-change-terms = Change rules
 title-appoint = Appointments
 appoint-body = Which committee?
 appoint-nobody = Only a committee’s Chair, vice-chair or secretary can do this.
+    .next = If all their accounts are closed, ask your Slack administrator to reactivate one. Its owner can then appoint successors.
 appoint-what = What has changed?
 appoint-what-takes = Someone is appointed
 appoint-what-leaves = Someone is leaving

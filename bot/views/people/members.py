@@ -423,7 +423,7 @@ def which_body(bodies: Sequence[tuple[str, str]], action: str, words: Words) -> 
 
 def nothing_to_appoint(words: Words) -> Block:
     """Render the refusal page for a reader who cannot make appointments on any committee."""
-    return pages.page(words, "refusal", [words.say("appoint-nobody")])
+    return pages.page(words, "refusal", [words.say("appoint-nobody"), words.say("appoint-nobody.next")])
 
 
 def _label_place(place: Held, title: str, names: Mapping[str, str], words: Words) -> str:
