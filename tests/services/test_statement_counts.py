@@ -4,6 +4,7 @@ No limit is above what 0.2.0 ran. Lower one when a change saves a statement.
 """
 
 from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 
@@ -14,14 +15,18 @@ from bot.services.alternates.nominations import (
     answer_nomination,
     nominate_alternate,
 )
+from bot.services.briefs.meeting_lists import MeetingsQuery, find_meetings_to_run
+from bot.services.console.screen import read_console
 from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import open_decision
 from bot.services.duties.home import HomeQuery, home_of
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.services.results.rules_input import load_facts
 from bot.services.votes.ballots import BallotCast
 from bot.services.votes.proxies import AnswerProxy, CastForProxy, GiveProxy, answer_proxy, cast_for_proxy, give_proxy
 from storage.database import connection
 from storage.database.connection import DbConnection
+from storage.facts import Act
 from tests.bench.large_meeting import open_story
 from tests.support.databases import sqlite_url
 from tests.support.services.alternates.naming import answer, name
@@ -155,6 +160,23 @@ async def test_closing_a_meeting_and_delivering_its_minutes_runs_no_more_stateme
         story.statements = 0
         await story.close()
         assert 0 < story.statements <= 10_000
+
+
+async def test_running_a_meeting_runs_no_statement_for_each_item(tmp_path, statements):
+    counts = []
+    for items in (5, 40):
+        (folder := tmp_path / str(items)).mkdir()
+        async with open_story(folder, 12) as story:
+            story.items = items
+            await story.call()
+            story.move_to(story.held + timedelta(days=2))
+            act = Act(team=story.team, person=story.seats["lead"])
+            statements.clear()
+            (brief,) = (await story.store.read(find_meetings_to_run, MeetingsQuery(act=act))).meant
+            console = await story.store.read(read_console, MeetingQuery(act=act, meeting=brief.meeting.id))
+            assert len(console.meeting.items) > items
+            counts.append(len(statements))
+    assert 0 < counts[1] <= counts[0] + 10
 
 
 async def test_requests_to_vote_follow_the_card_so_that_none_is_edited_to_add_its_link(tmp_path):

@@ -4,6 +4,7 @@
 """
 
 import hashlib
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from enum import StrEnum
@@ -170,7 +171,7 @@ def load_item_for_papers(tx: Transaction, ident: str) -> tuple[MeetingFacts, Age
     if item is None or meeting is None:
         return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "agenda-item", meeting, person)
-    if finding is None and not _can_add_paper(tx, meeting, item, person):
+    if finding is None and not _select_open_to_papers(tx, meeting, (item,), person):
         title = item_told(tx, item, person).title
         finding = not_met(meeting.terms, "not-your-papers", "meeting", title=title)
     return (meeting, item) if finding is None else refuse_at(tx, "agenda-item", finding, meeting)
@@ -201,13 +202,14 @@ def _check_link(link: str, papers: str) -> Finding | None:
     return Finding(code="papers-too-many", met=False, reading="entry") if len(papers) > PAPERS_LIMIT else None
 
 
-def _can_add_paper(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, person: str) -> bool:
-    return (
-        item.kind is ItemKind.MATTER
-        and lies_ahead(item)
-        and (person == item.proposed_by or person in tx.officers(meeting.body.id, SECRETARIAT))
-        and bool(roles_at(tx, meeting, person))
-    )
+def _select_open_to_papers(
+    tx: Transaction, meeting: MeetingFacts, items: Iterable[AgendaItem], person: str
+) -> tuple[str, ...]:
+    """Return the IDs of the items to which a person can add a paper."""
+    ahead = [item for item in items if item.kind is ItemKind.MATTER and lies_ahead(item)]
+    if ahead and person not in tx.officers(meeting.body.id, SECRETARIAT):
+        ahead = [item for item in ahead if item.proposed_by == person]
+    return tuple(item.id for item in ahead) if ahead and roles_at(tx, meeting, person) else ()
 
 
 def _can_run_meetings(tx: Transaction, meeting: MeetingFacts, person: str) -> bool:
@@ -253,9 +255,7 @@ def papers_of(tx: Transaction, house: MeetingFacts, reader: str | None) -> Paper
         circulated_at=sent or find_first_agenda_post(house),
         over_at=held_at + TOGETHER,
         late=0 if due is None or sent is None else max(0, (day_of(sent, zone) - due.on).days),
-        mine=tuple(
-            item.id for item in tx.items(house.meeting.id) if reader and _can_add_paper(tx, house, item, reader)
-        ),
+        mine=_select_open_to_papers(tx, house, tx.items(house.meeting.id), reader) if reader else (),
         sends=reader is not None and can_go and due is not None and _can_run_meetings(tx, house, reader),
     )
 

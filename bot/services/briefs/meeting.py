@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
-from functools import cache, partial
+from functools import cache, cached_property, partial
 
 from bot.rules.calendar.notice import check_notice
 from bot.rules.conduct.meetings import stands_down
@@ -47,6 +47,7 @@ from bot.services.meetings.rescheduling import agreed_to_stand_down
 from bot.services.meetings.same_matter import list_replaceable
 from bot.services.minutes.minutes import DraftToApprove
 from bot.services.participants.attendance import Attendance, Business, build_attendance, load_attendance_list, not_sent
+from bot.services.participants.batch_reads import read_meeting
 from bot.services.participants.confidentiality import decision_told
 from bot.services.participants.cover import find_away
 from bot.services.participants.decision_roles import THERE
@@ -169,7 +170,7 @@ class ContractorMatch:
     seat: str
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, kw_only=True)
 class MeetingBrief:
     """Everything that a notice, a panel, an agenda or minutes show."""
 
@@ -318,8 +319,8 @@ class MeetingBrief:
         listed = (entry for entry in self.items if is_listed(entry.item))
         return list(enumerate(listed, 1))
 
-    @property
-    def labels(self) -> dict[str, Label]:
+    @cached_property
+    def labels(self) -> Mapping[str, Label]:
         """The label of each item that is on the agenda, by ID."""
         return label_items(entry.item for entry in self.items)
 
@@ -433,6 +434,7 @@ def _limit_to_roles(brief: MeetingBrief, person: str, roles: frozenset[Role]) ->
 
 def _whole(tx: Transaction, house: MeetingFacts, reader: str | None, *, with_hands: bool = True) -> MeetingBrief:
     """Add what depends on the reader to what every reader's brief starts from."""
+    read_meeting(tx, house.meeting.id)
     common = tx.derive_once(_get_loader(has_reader=reader is not None, with_hands=with_hands), house.meeting.id, house)
     details = add_readers_details(tx, house, common.around, reader)
     rights = reader_of(tx, house, reader, common.agenda_waits, agreed_to_stand_down(tx, house)) if reader else None

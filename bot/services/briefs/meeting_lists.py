@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from itertools import islice
+from itertools import chain, islice
 from zoneinfo import ZoneInfo
 
 from bot.rules.days.dates import day_of
@@ -81,14 +81,19 @@ class MeetingsQuery:
 
 def meetings_listed(tx: Transaction, query: MeetingsQuery) -> tuple[MeetingBrief, ...]:
     """Return the recent, current and upcoming meetings of the channel's body, or of all the user's bodies."""
+    return _describe(tx, query, chain.from_iterable(_list_known(tx, query)))
+
+
+def _list_known(tx: Transaction, query: MeetingsQuery) -> Iterator[list[MeetingFacts]]:
+    """Yield a list for each body, of those of its meetings that the user may know about."""
     channel_body = body_asked(tx, query.body, query.channel)
-    bodies = (channel_body,) if channel_body else bodies_for(tx, query.act.person)
-    return tuple(
-        brief_of_house(tx, facts, query.act.person, query.channel)
-        for body in bodies
-        for meeting in _list_meetings(tx, body)
-        if (facts := meeting_known_to(tx, meeting.id, query.act.person, query.channel)) is not None
-    )
+    for body in (channel_body,) if channel_body else bodies_for(tx, query.act.person):
+        known = (meeting_known_to(tx, row.id, query.act.person, query.channel) for row in _list_meetings(tx, body))
+        yield [meeting for meeting in known if meeting is not None]
+
+
+def _describe(tx: Transaction, query: MeetingsQuery, meetings: Iterable[MeetingFacts]) -> tuple[MeetingBrief, ...]:
+    return tuple(brief_of_house(tx, meeting, query.act.person, query.channel) for meeting in meetings)
 
 
 def _list_meetings(tx: Transaction, body: Body) -> tuple[Meeting, ...]:
@@ -106,25 +111,31 @@ def meetings_meant(tx: Transaction, query: MeetingsQuery) -> tuple[MeetingBrief,
     If exactly one is in progress, only that is returned, unless `query.ahead` is set. Past meetings are returned only
     if none is in progress or upcoming.
     """
-    listed = meetings_listed(tx, query)
-    likeliest = [
-        pick_likeliest([brief for brief in listed if brief.body.id == body])
-        for body in {brief.body.id: 0 for brief in listed}
-    ]
-    candidates = sorted((brief for brief in likeliest if brief is not None), key=lambda brief: brief.meeting.held_at)
-    held = [brief for brief in candidates if is_in_progress(brief.meeting, brief.sitting, brief.now)]
-    ahead = [brief for brief in candidates if brief.sitting.state is SittingState.CALLED and _is_ahead(brief)]
+    likeliest = [_pick_likeliest(tx, known) for known in _list_known(tx, query) if known]
+    likeliest.sort(key=lambda facts: facts.meeting.held_at)
+    held, ahead = _list_held(tx, likeliest), _list_ahead(tx, likeliest)
     if len(held) == 1 and not query.ahead:
-        return tuple(held)
-    return tuple([*held, *ahead] or candidates)
+        return _describe(tx, query, held)
+    return _describe(tx, query, [*held, *ahead] or likeliest)
 
 
-def pick_likeliest(found: Sequence[MeetingBrief]) -> MeetingBrief | None:
+def _pick_likeliest(tx: Transaction, meetings: Sequence[MeetingFacts]) -> MeetingFacts:
     """Return the meeting in progress, or else the next upcoming meeting, or else the last in the list."""
-    held = [brief for brief in found if is_in_progress(brief.meeting, brief.sitting, brief.now)]
-    ahead = [brief for brief in found if brief.sitting.state is SittingState.CALLED and _is_ahead(brief)]
-    ahead.sort(key=lambda brief: brief.meeting.held_at)
-    return next(iter((*held, *ahead, *reversed(found))), None)
+    return (_list_held(tx, meetings) or _list_ahead(tx, meetings) or meetings[-1:])[0]
+
+
+def _list_held(tx: Transaction, meetings: Iterable[MeetingFacts]) -> list[MeetingFacts]:
+    return [facts for facts in meetings if is_in_progress(facts.meeting, facts.sitting, tx.now())]
+
+
+def _list_ahead(tx: Transaction, meetings: Iterable[MeetingFacts]) -> list[MeetingFacts]:
+    """Return those that are called for today or later, earliest first."""
+    ahead = []
+    for facts in meetings:
+        zone = ZoneInfo(facts.terms.time_zone)
+        if facts.sitting.state is SittingState.CALLED and day_of(facts.meeting.held_at, zone) >= day_of(tx.now(), zone):
+            ahead.append(facts)
+    return sorted(ahead, key=lambda facts: facts.meeting.held_at)
 
 
 def minutes_meant(tx: Transaction, query: MeetingsQuery) -> tuple[MeetingBrief, ...]:
@@ -165,11 +176,6 @@ def _find_last_closed(tx: Transaction, body: Body) -> Meeting | None:
         if sitting is not None and sitting.state is SittingState.CLOSED:
             return meeting
     return None
-
-
-def _is_ahead(brief: MeetingBrief) -> bool:
-    zone = ZoneInfo(brief.terms.time_zone)
-    return brief.meeting.held_at.astimezone(zone).date() >= brief.now.astimezone(zone).date()
 
 
 def named_meeting(tx: Transaction, query: MeetingQuery) -> NamedMeeting | None:

@@ -47,7 +47,10 @@ def read_votes(tx: Transaction, decisions: Iterable[Decision]) -> None:
 
 
 def read_meeting(tx: Transaction, meeting: str) -> None:
-    """Batch later reads of the motions that were put to a meeting."""
+    """Batch later reads of a meeting's business, and of the motions that were put to it."""
     tx.together("meetings", [meeting])
+    items = tx.items(meeting)
+    tx.together("agendaitems", [item.id for item in items])
+    tx.together("matters", [item.matter for item in items])
     motions = [tabled.decision for tabled in tx.tabled_at(meeting)]
     tx.together("decisions", motions)
