@@ -26,10 +26,11 @@ _heads, _events, _bodies = (t.table_of(table).c for table in (t.Heads, t.Events,
 _instance = t.table_of(t.Instance)
 _team, _origin, _leaf = (bindparam(name, type_=String()) for name in ("team", "origin", "leaf"))
 
-_SELECT_STATE = select(_instance.c.restored_at, _instance.c.is_outdated)
+_SELECT_STATE = select(_instance.c.restored_at, _instance.c.compared_until, _instance.c.is_outdated)
 _MARK_OUTDATED = update(_instance).values(is_outdated=bindparam("is_outdated"))
-_RECORD_RESTORE = update(_instance).values(restored_at=bindparam("at"), is_outdated=None)
-_bookmarks = select(_heads.team, _heads.origin, _heads.leaf, select(_instance.c.restored_at).scalar_subquery())
+_bookmarks = select(
+    _heads.team, _heads.origin, _heads.leaf, _heads.at, select(_instance.c.restored_at).scalar_subquery()
+)
 _newest = select(func.max(_heads.at)).where(_heads.body.is_not(None)).scalar_subquery()
 _SELECT_NEWEST = _bookmarks.where(_heads.body.is_not(None), _heads.at == _newest).limit(1)
 _SELECT_OF_LOG = _bookmarks.where(_heads.team == _team, _heads.origin == _origin)
@@ -67,8 +68,9 @@ class Bookmark:
     team: str
     origin: str
     leaf: str
+    at: datetime
     restored_at: datetime | None
-    """When the database had last been restored. A later restore has accounted for the event, even if it is lost."""
+    """When the database had last been restored."""
 
 
 class Bookmarks:
@@ -118,12 +120,6 @@ class Bookmarks:
 
         await self._engine.write(work, repeatable=True)
 
-    async def record_restore(self) -> None:
-        """Accept the database as it is, so that earlier bookmarks no longer count."""
-        await self._engine.write(
-            lambda link: link.change(_RECORD_RESTORE, at=self._engine.clock(link)), repeatable=True
-        )
-
     def _mark_if_behind(self, link: DbConnection, bookmarks: Iterable[Bookmark]) -> bool:
         """Return whether the database is current. The mark stops other processes, and tells a restore of the gap."""
         if _has_all(link, bookmarks):
@@ -134,11 +130,18 @@ class Bookmarks:
 
 
 def _has_all(link: DbConnection, bookmarks: Iterable[Bookmark]) -> bool:
-    """A bookmark is ignored if it is another installation's, or is from before the last restore."""
-    ((restored_at, is_outdated),) = link.rows(_SELECT_STATE)
+    """Another installation's bookmarks are ignored."""
+    ((restored_at, compared_until, is_outdated),) = link.rows(_SELECT_STATE)
     return not is_outdated and all(
         link.rows(_FIND_EVENT, team=bookmark.team, origin=bookmark.origin, leaf=bookmark.leaf)
         for bookmark in bookmarks
         if bookmark.origin.startswith(f"{installation(link)}/")
-        and (restored_at is None or (bookmark.restored_at is not None and bookmark.restored_at >= restored_at))
+        and not _is_accounted_for(bookmark, restored_at, compared_until)
     )
+
+
+def _is_accounted_for(bookmark: Bookmark, restored_at: datetime | None, compared_until: datetime | None) -> bool:
+    """Return whether a later restore knew of the event, or took precautions because it could not know what was lost."""
+    if restored_at is None or (bookmark.restored_at is not None and bookmark.restored_at >= restored_at):
+        return False
+    return compared_until is None or bookmark.at <= compared_until

@@ -439,7 +439,6 @@ async def _apply(database: str, steps: list[Step]) -> list[object]:
         await upgrade_data(store)
         results = await store.run_together(steps)
         await store.mark_in_use()
-        await store.bookmarks.record_restore()
         return results
     finally:
         await store.stop()

@@ -41,7 +41,7 @@ class ChannelBookmarks:
     """The last hash that was sent for each log, or that an edit is queued for."""
 
     async def describe(self, message: OutboxMessage) -> dict[str, object]:
-        """Return metadata to add to a message. Anyone in the workspace can read it, so it has only IDs and a hash."""
+        """Return metadata to add to a message. Anyone in the workspace can read it, so it names no one and nothing."""
         if message.to[0] not in "CG" or not message.body:
             return {}
         if (bookmark := await self.bookmarks.read(message.team, message.body)) is None:

@@ -310,6 +310,8 @@ class Instance(Row, table=True):
     """On PostgreSQL, where the database was last in use. See `storage/database/reloading.py`."""
     restored_at: datetime | None = column(Instant(), nullable=True)
     """When `quorate restore` last finished."""
+    compared_until: datetime | None = column(Instant(), nullable=True)
+    """The time of the last event in the database that it replaced. None if it could not tell what was lost."""
     is_outdated: bool | None = None
     """Whether the database has proved to lack an event since then. See `storage/bookmarks.py`."""
     backed_up_at: datetime | None = column(Instant(), nullable=True)

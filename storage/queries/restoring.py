@@ -43,6 +43,9 @@ _heads = t.table_of(t.Heads).c
 _SELECT_HOLDS = select(_heads.body, _heads.lost_since).where(
     _heads.team == bindparam("team"), _heads.lost_since.is_not(None)
 )
+_RECORD_RESTORE = update(t.table_of(t.Instance)).values(
+    restored_at=bindparam("at"), compared_until=bindparam("until"), is_outdated=None
+)
 _DELETE_INSTALLATION = delete(_installations).where(_installations.c.team == bindparam("by_team"))
 
 
@@ -112,6 +115,10 @@ class RestoreQueries(AuditLogQueries):
         self._link.change(_DELETE_INSTALLATION, by_team=self.team)
         statement = insert(_installations).values({name: bindparam(name) for name in row}).inline()
         self._link.change(statement, **row)
+
+    def record_restore(self, compared_until: datetime | None) -> None:
+        """Record, for the whole database, which bookmarks a restore has accounted for. See `storage/bookmarks.py`."""
+        self._link.change(_RECORD_RESTORE, at=self.now(), until=compared_until)
 
     def has_id(self, ident: str) -> bool:
         """Return whether anything in the workspace has this ID."""

@@ -2,7 +2,8 @@
 
 import asyncio
 import json
-from contextlib import AsyncExitStack
+import sqlite3
+from contextlib import AsyncExitStack, closing
 from dataclasses import dataclass
 from datetime import timedelta
 
@@ -18,7 +19,7 @@ from bot.jobs import scheduler
 from storage.database.failures import OutdatedError
 from storage.facts import Act
 from tests.support.clock import read_now
-from tests.support.databases import copy_of, new_database
+from tests.support.databases import copy_of, new_database, sqlite_url
 from tests.support.operating.restoring import Database, act, find_cluster, quorate, start_vote, vote
 from tests.support.stories.workspace import CHANNEL, open_workspace, shown
 from tests.support.waiting import until
@@ -142,6 +143,38 @@ async def test_a_change_that_shows_in_no_channel_is_bookmarked_by_one_edit_of_no
 
 
 @on_sqlite
+@pytest.mark.parametrize("witness", ["file", "slack"])
+async def test_a_restore_that_took_a_snapshot_for_the_old_database_excuses_no_loss(site, witness):
+    settings = {"folder": site.folder, "history": False} if witness == "file" else {}
+    snapshot = await site.lose_a_vote(**settings)
+    await finish_restore(snapshot, site.folder)
+    assert site.held_teams(snapshot) == []
+
+    with pytest.raises(OutdatedError):
+        await site.start(snapshot, **settings)
+
+    await finish_restore(snapshot, site.folder)
+    assert site.team in site.held_teams(snapshot)
+    await site.start(snapshot, **settings)
+
+
+@on_sqlite
+async def test_a_snapshot_from_before_any_committee_is_served_once_it_is_restored(site):
+    await site.take_snapshot(folder=site.folder)
+    await site.stop()
+    (identity,) = Database(site.url, site.folder).rows("instance", "uuid")
+    empty = sqlite_url(site.folder)
+    with closing(sqlite3.connect(empty.removeprefix("sqlite:///"))) as connection, connection:
+        connection.execute("UPDATE instance SET uuid = ?", [identity["uuid"]])
+    with pytest.raises(OutdatedError):
+        await site.start(empty, folder=site.folder)
+
+    await finish_restore(empty, site.folder)
+    await site.start(empty, folder=site.folder)
+    assert await site.demo.bot.store.bodies() == ()
+
+
+@on_sqlite
 async def test_the_right_database_is_still_served_after_a_wrong_one_was_refused(site):
     snapshot = await site.lose_a_vote(folder=site.folder)
     with pytest.raises(OutdatedError):
@@ -251,7 +284,7 @@ async def test_a_bookmark_in_slack_says_nothing_of_the_business(site):
         if message.metadata
     ]
     assert all(bookmarks)
-    assert {frozenset(json.loads(text)) for text in bookmarks} == {frozenset({"team", "origin", "leaf", "restored_at"})}
+    assert {name for text in bookmarks for name in json.loads(text)} == {"team", "origin", "leaf", "at", "restored_at"}
 
 
 @on_postgres

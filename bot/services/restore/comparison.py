@@ -95,11 +95,23 @@ def skip_references(tx: Transaction, command: SkipReferences) -> None:
     )
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordRestore:
+    act: Act
+    compared_until: datetime | None
+    """The time of the old database's last event, or None if it does not show everything that was lost."""
+
+
+def record_restore(tx: Transaction, command: RecordRestore) -> None:
+    tx.record_restore(command.compared_until)
+
+
 def plan_restore(restored: Snapshot, replaced: Snapshot | None, *, is_damaged: bool = False) -> list[Step]:
     """Return the services to run on the restored database, each with its command.
 
     `replaced` is None if it is gone or unreadable. If it `is_damaged`, what it shows is used but may not be all.
     """
+    is_damaged = is_damaged or (replaced is not None and replaced.is_outdated())
     databases = [restored] if replaced is None else [restored, replaced]
     teams = {
         row["team"]
@@ -116,7 +128,7 @@ def plan_restore(restored: Snapshot, replaced: Snapshot | None, *, is_damaged: b
             for head in heads
             if head["team"] == team and head["body"]
         }
-        if is_damaged or (replaced is not None and replaced.is_outdated()):
+        if is_damaged:
             histories = {body: replace(history, is_complete=False) for body, history in histories.items()}
         act = Act(team=team, person="", request="", via="terminal", is_restoring=True)
         steps.append((end_sign_ins, EndSignIns(act=act)))
@@ -125,7 +137,11 @@ def plan_restore(restored: Snapshot, replaced: Snapshot | None, *, is_damaged: b
         else:
             since = taken_at or min((row["at"] for row in replaced.rows("events", "at", seq=0)), default=None)
             steps += _plan_known_loss(act, histories, restored, replaced, since)
-    return steps
+    until = None
+    if replaced is not None and not (is_damaged or has_gaps(steps)):
+        until = max((head["at"] for head in replaced.rows("heads", "at")), default=None)
+    act = Act(team="", person="", request="", via="terminal", is_restoring=True)
+    return [*steps, (record_restore, RecordRestore(act=act, compared_until=until))]
 
 
 def has_gaps(steps: Sequence[Step]) -> bool:

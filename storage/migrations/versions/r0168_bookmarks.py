@@ -13,6 +13,7 @@ depends_on = None
 
 def upgrade() -> None:
     op.add_column("instance", sa.Column("restored_at", MOMENT, nullable=True))
+    op.add_column("instance", sa.Column("compared_until", MOMENT, nullable=True))
     op.add_column("instance", sa.Column("is_outdated", sa.Boolean(), nullable=True))
     # Someone who went back to an earlier release restored with it, and their bookmarks are from before that.
     op.execute("UPDATE instance SET restored_at = (SELECT max(at) FROM events WHERE type LIKE 'terminal:restore:%')")
