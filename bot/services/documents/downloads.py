@@ -19,8 +19,9 @@ from bot.services.briefs.documents import (
 )
 from bot.services.briefs.stored_minutes import ALTERED, FileQuery, read_file_data
 from bot.services.checks.visibility import Shown, can_see
-from bot.services.participants.body_roles import bodies_for, body_asked
+from bot.services.participants.body_roles import body_asked
 from bot.services.participants.body_roles import roles_in as roles_in_body
+from bot.services.participants.cover import MEETING_LENGTH
 from bot.services.participants.decision_roles import SECRETARIAT
 from bot.services.participants.meeting_roles import load_meeting
 from bot.services.participants.viewers import drop_one_off_alternate_role
@@ -123,13 +124,23 @@ def offered(tx: Transaction, query: OfferQuery) -> tuple[Offer, ...]:
     channel_body = body_asked(tx, named, query.channel)
     offers: list[Offer] = []
     earlier: list[Offer] = []
-    for body in (channel_body,) if channel_body is not None else bodies_for(tx, query.act.person):
+    for body in (channel_body,) if channel_body is not None else _list_own_bodies(tx, query.act.person):
         ahead = [meeting.id for meeting in tx.meetings(body.id) if meeting.held_at >= tx.now()][:1]
         over = [meeting.id for meeting in tx.meetings(body.id) if meeting.held_at < tx.now()][-1:]
         offers += [offer for meeting in (*over, *ahead) for offer in _list_meeting_offers(tx, meeting, query)]
         offers += _list_body_offers(tx, body, query)
         earlier += _list_past_minutes(tx, body, query, skip={*over, *ahead})
     return (*offers, *sorted(earlier, key=lambda offer: offer.held_at or tx.now(), reverse=True))
+
+
+def _list_own_bodies(tx: Transaction, person: str) -> list[Body]:
+    """Include those to whose meeting the person is only invited."""
+    since = tx.now() - MEETING_LENGTH
+    return [
+        body
+        for body in tx.bodies()
+        if roles_in_body(tx, body, person) or any(person in tx.guests(held.id) for held in tx.meetings(body.id, since))
+    ]
 
 
 def _list_past_minutes(tx: Transaction, body: Body, query: OfferQuery, skip: set[str]) -> list[Offer]:

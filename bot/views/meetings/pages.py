@@ -6,7 +6,7 @@ from bot.services.agenda.automatic_items import is_typed_minutes
 from bot.services.agenda.order import is_listed, list_part, list_with_parts
 from bot.services.briefs.items import ItemBrief
 from bot.services.briefs.meeting import MeetingBrief
-from bot.services.checks.visibility import WITHHELD
+from bot.services.checks.visibility import WITHHELD, Shown
 from bot.services.meetings.agenda_editing import OWN_KINDS
 from bot.text import Words, strong
 from bot.views.components.blocks import (
@@ -123,7 +123,8 @@ def _list_usual(brief: MeetingBrief, words: Words) -> Iterator[Block]:
         yield away_button(brief, words)
     if reader is not None and words.is_away and brief.sitting.state == "sitting":  # Slack has this in the channel.
         yield button("meeting.leave", words.say("button-leave"), brief.meeting.id)
-    yield file_button("agenda", brief.meeting.id, words)
+    if Shown.AGENDA in brief.shown:
+        yield file_button("agenda", brief.meeting.id, words)
 
 
 def _list_occasional(brief: MeetingBrief, words: Words) -> Iterator[Block]:

@@ -13,9 +13,13 @@ from bot.services.alternates.nominations import (
     nominate_alternate,
 )
 from bot.services.briefs.documents import Document, DocumentQuery
+from bot.services.briefs.meeting import meeting_brief
 from bot.services.documents.downloads import AskFile, OfferQuery, ask_file, offered
 from bot.services.meetings.attendance import InviteGuest, invite_guest
 from bot.services.minutes.minutes import SendMinutes, send_minutes
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.text import words
+from bot.views.meetings.pages import agenda
 from tests.support.services.corrections.correcting import hold_meeting
 from tests.support.services.meeting_world import LEAD, close, gathered, matters, put
 from tests.support.services.secrecy.months import accepted
@@ -43,6 +47,7 @@ async def test_a_guest_for_a_meeting_is_offered_its_agenda_and_no_other(world):
     (following,) = await world.look(lambda tx: [later.id for later in tx.meetings(world.body, after=world.now)])
     own = [(Document.AGENDA, meeting), (Document.PACK, meeting)]
     assert await list_offers(world, COLLEAGUE, channel=CHANNEL) == own
+    assert await list_offers(world, COLLEAGUE) == own
     assert await list_offers(world, COLLEAGUE, about=following, channel=CHANNEL) == []
     assert (Document.AGENDA, following) in await list_offers(world, PEOPLE["gp"], channel=CHANNEL)
 
@@ -55,6 +60,14 @@ async def test_a_guest_for_one_item_or_in_the_channel_is_offered_no_agenda(world
     assert await list_offers(world, COLLEAGUE, channel=CHANNEL) == []
     assert await list_offers(world, COLLEAGUE, about=meeting, channel=CHANNEL) == []
     refused(await download(world, COLLEAGUE, Document.AGENDA, meeting), code)
+
+
+async def test_an_agenda_has_a_download_button_only_for_someone_who_can_download_it(world):
+    meeting = await gathered(world)
+    accepted(await world.do(invite, Invite, LEAD, item=(await matters(world, meeting))[0].id, person=COLLEAGUE))
+    for person, has_button in (COLLEAGUE, False), (PEOPLE["gp"], True):
+        brief = await world.ask(meeting_brief, MeetingQuery, person, meeting=meeting, reader=person)
+        assert ("Download" in str(agenda(brief, words()))) is has_button
 
 
 @pytest.mark.parametrize("is_invited", [True, False])
