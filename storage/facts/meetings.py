@@ -144,7 +144,7 @@ class Sitting(Fact):
     outside_notice: OutsideNotice | None = column(Words(OutsideNotice), default=None)
     """Set if the meeting was entered afterwards. `called_by` then entered it, and notice was given at `called_at`."""
     approved_outside_at: datetime | None = column(Instant(), default=None)
-    """When a meeting approved minutes that were kept outside Quorate. Quorate's own draft is then never approved."""
+    """When a meeting approved minutes that were kept outside Quorate. Quorate's own text is then not approved."""
     approving_meeting_at: datetime | None = column(Instant(), default=None)
     """When the meeting that approved the minutes was held. Earlier releases stored it only for a write-up."""
     has_entries: bool | None = None
@@ -157,6 +157,8 @@ class Sitting(Fact):
     """The IDs of the meetings that proved to have had no quorum to approve its minutes, separated by spaces."""
     valid_approvals: str | None = None
     """Like `void_approvals`, the meetings whose approval stands. It is only kept once an approval has been void."""
+    outside_approvals: str | None = None
+    """Those of the meetings in either list that approved minutes that were kept outside Quorate."""
 
     id_field = "meeting"
 
@@ -181,14 +183,22 @@ class Sitting(Fact):
         return self.has_approved_minutes and bool(self.void_approvals) and not self.valid_approvals
 
     @property
+    def has_approved_text(self) -> bool:
+        """Whether an approval of Quorate's own text stands. The text stays fixed even if its approval proves void."""
+        return self.minutes is MinutesState.APPROVED and not self.needs_new_approval and not self.approved_outside_at
+
+    @property
     def valid_approver(self) -> str | None:
-        """The ID of the meeting that dates its minutes, once an approval has been void. It has stood the longest."""
-        return next(iter((self.valid_approvals or "").split()), None)
+        """The ID of the meeting that dates its minutes, once an approval has been void.
+
+        Its approval has stood the longest, but any of Quorate's own text comes before one of outside minutes.
+        """
+        return min((self.valid_approvals or "").split(), key=self.is_approval_outside, default=None)
 
     @property
     def validly_approved_at(self) -> datetime | None:
         """When the time to release and copy its minutes starts. An approval that proved void does not start it."""
-        if self.minutes_approved_at is None or self.needs_new_approval:
+        if self.minutes_approved_at is None or not self.has_approved_text:
             return None
         return max(self.minutes_approved_at, self.approving_meeting_at or self.minutes_approved_at)
 
@@ -198,6 +208,9 @@ class Sitting(Fact):
 
     def is_approval_void(self, meeting: str) -> bool:
         return meeting in (self.void_approvals or "").split()
+
+    def is_approval_outside(self, meeting: str) -> bool:
+        return meeting in (self.outside_approvals or "").split()
 
 
 class Sittings(Sitting, table=True):

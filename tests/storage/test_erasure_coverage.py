@@ -16,7 +16,7 @@ NOT_TYPED_BY_NAME = {
         correction corrects cover decision earlier grantor holder holder_person id interest item key later mandate
         matter meeting meetings member message office origin owner parent person presenter presiding ref replaces
         request rule seat sent_channel sponsors subject named_votes taken_order team to uploads uuid was
-        valid_approvals void_approvals
+        outside_approvals valid_approvals void_approvals
         covers heading motion_covers part authority_seat authority_person
     """,
     "It holds a code.": """

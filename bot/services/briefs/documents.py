@@ -437,7 +437,7 @@ def build_copy_query(act: Act, sitting: Sitting) -> DocumentQuery:
 
     What was said in discussion leaves the committee only once the minutes are approved.
     """
-    kind = Document.MINUTES if sitting.minutes is MinutesState.APPROVED else Document.NOTE
+    kind = Document.MINUTES if sitting.has_approved_text else Document.NOTE
     return DocumentQuery(act=act, document=kind, about=sitting.meeting, readers=Readers.OUTSIDE, owed=True)
 
 
@@ -448,7 +448,7 @@ def letter_owed(tx: Transaction, query: LetterQuery) -> LetterBrief | None:
     contact = next((contact for contact in copying.missing if contact.key == query.contact), None) if copying else None
     if facts is None or copying is None or contact is None:
         return None
-    approved = facts.sitting.minutes is MinutesState.APPROVED
+    approved = facts.sitting.has_approved_text
     enclosed = document(tx, build_copy_query(query.act, facts.sitting))
     if isinstance(enclosed, Refusal):
         return None

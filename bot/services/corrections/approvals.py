@@ -49,12 +49,12 @@ def follow_approval(
     if earlier is None or approval is None:
         raise LookupError(effect.minutes)
     if not effect.is_quorate:
-        earlier = mark_approval(tx, earlier, ident, is_valid=False)
+        earlier = mark_approval(tx, earlier, ident, is_valid=False, is_outside=approval.is_outside)
         tx.log(earlier.body.id, "slack:minutes:approval-voided", {"meeting": effect.minutes, "by_meeting": ident})
         date_by_valid_approval(tx, earlier, store_copies)  # Another meeting may have approved them too.
         return_minutes_to_agenda(tx, approving)
     elif (entry := find_entry(tx, approving.meeting, effect.minutes)) is not None and entry.is_correct is None:
-        mark_approval(tx, earlier, ident, is_valid=None)
+        mark_approval(tx, earlier, ident, is_valid=None, is_outside=approval.is_outside)
     else:
         record_approval(tx, earlier, approving, store_copies, is_outside=approval.is_outside)
     tx.changed(meeting=effect.minutes)

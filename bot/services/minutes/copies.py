@@ -16,7 +16,7 @@ from bot.services.participants.meeting_roles import days_off, load_meeting, unfi
 from bot.services.shared_writes.meeting_messages import announce_at, retell_at
 from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
 from bot.services.shared_writes.sittings import change
-from storage.facts import Act, MinutesState, OutboxMessage
+from storage.facts import Act, OutboxMessage
 from storage.facts.around_meetings import CopyWay, MinutesCopy
 from storage.facts.record_corrections import ApprovalEffect, CorrectionState
 from storage.message_keys import make_key
@@ -232,7 +232,7 @@ def release_minutes(tx: Transaction, command: ReleaseMinutes) -> MinutesReleased
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "minutes-release", meeting, command.act.person)
-    if finding is None and (meeting.sitting.minutes is not MinutesState.APPROVED or meeting.sitting.needs_new_approval):
+    if finding is None and not meeting.sitting.has_approved_text:
         finding = not_met(meeting.terms, "minutes-not-approved", "minutes")
     if finding is None and meeting.sitting.released_at is not None:
         finding = not_met(meeting.terms, "minutes-released-already", "minutes")

@@ -311,9 +311,9 @@ def record_approval(
     """Fix a meeting's minutes as approved or, if those that were approved are outside Quorate, only note that."""
     now, data = tx.now(), {"meeting": meeting.meeting.id, "by_meeting": approving.meeting.id}
     if meeting.sitting.void_approvals or meeting.sitting.valid_approvals:
-        meeting = mark_approval(tx, meeting, approving.meeting.id, is_valid=True)
+        meeting = mark_approval(tx, meeting, approving.meeting.id, is_valid=True, is_outside=is_outside)
     if meeting.sitting.minutes is MinutesState.APPROVED:  # An approval without a quorum has already fixed the text.
-        tx.log(meeting.body.id, "slack:minutes:approved", data)
+        tx.log(meeting.body.id, "slack:minutes:approved-outside" if is_outside else "slack:minutes:approved", data)
         date_by_valid_approval(tx, meeting, store_copies)
     elif is_outside:
         meeting = change(tx, meeting, approved_outside_at=approving.meeting.held_at)
@@ -331,7 +331,9 @@ def record_approval(
     drop_minutes_items(tx, meeting.body, meeting.meeting.id)
 
 
-def mark_approval(tx: Transaction, meeting: MeetingFacts, approving: str, *, is_valid: bool | None) -> MeetingFacts:
+def mark_approval(
+    tx: Transaction, meeting: MeetingFacts, approving: str, *, is_valid: bool | None, is_outside: bool
+) -> MeetingFacts:
     """List a meeting's approval of these minutes as valid or void, or with None as neither."""
 
     def update(listed: str | None, *, is_listed: bool) -> str | None:
@@ -340,7 +342,8 @@ def mark_approval(tx: Transaction, meeting: MeetingFacts, approving: str, *, is_
 
     void = update(meeting.sitting.void_approvals, is_listed=is_valid is False)
     valid = update(meeting.sitting.valid_approvals, is_listed=is_valid is True)
-    return change(tx, meeting, void_approvals=void, valid_approvals=valid)
+    outside = update(meeting.sitting.outside_approvals, is_listed=is_outside and is_valid is not None)
+    return change(tx, meeting, void_approvals=void, valid_approvals=valid, outside_approvals=outside)
 
 
 def date_by_valid_approval(tx: Transaction, meeting: MeetingFacts, store_copies: StoreCopies | None) -> None:
@@ -349,9 +352,10 @@ def date_by_valid_approval(tx: Transaction, meeting: MeetingFacts, store_copies:
     valid = tx.meeting(sitting.valid_approver) if sitting.valid_approver else None
     if valid is None:
         return
-    if sitting.approved_outside_at is not None:
-        change(tx, meeting, approved_outside_at=valid.held_at)
-    elif sitting.minutes is MinutesState.APPROVED and not _is_dated_by(tx, sitting, valid):
+    outside_at = valid.held_at if sitting.is_approval_outside(valid.id) else None
+    if outside_at != sitting.approved_outside_at:
+        meeting = change(tx, meeting, approved_outside_at=outside_at)
+    if outside_at is None and sitting.minutes is MinutesState.APPROVED and not _is_dated_by(tx, sitting, valid):
         change(tx, meeting, approving_meeting_at=valid.held_at)
         if store_copies is not None:
             store_copies(tx, meeting.meeting.id)

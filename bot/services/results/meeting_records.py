@@ -73,7 +73,7 @@ def find_approval(tx: Transaction, item: AgendaItem) -> Approval | None:
         approval = Approval(is_outside=entry.kind is EntryKind.OUTSIDE_MINUTES, is_waiting=is_waiting(tx, entry))
         return approval if entry.is_correct or approval.is_waiting or earlier.is_approval_void(meeting.id) else None
     if approvers := f"{earlier.void_approvals or ''} {earlier.valid_approvals or ''}".split():
-        return Approval(is_outside=earlier.approved_outside_at is not None) if meeting.id in approvers else None
+        return Approval(is_outside=earlier.is_approval_outside(meeting.id)) if meeting.id in approvers else None
     is_outside = earlier.approved_outside_at == meeting.held_at
     approved, closed = earlier.minutes_approved_at, sitting.closed_at if sitting else None
     was_in_time = approved is not None and (closed is None or approved <= closed)

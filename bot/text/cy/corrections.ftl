@@ -180,7 +180,7 @@ correct-taken = { $count ->
 ## What it would do
 
 correct-no-result-changes = Nid oes canlyniad yn newid.
-correct-approval-void = Nid oedd cworwm i gymeradwyo cofnodion { $day }, felly byddant yn mynd i’r cyfarfod nesaf.
+correct-approval-void = Nid oedd cworwm i gymeradwyo cofnodion { $day }. Oni bai bod cyfarfod arall wedi eu cymeradwyo, byddant yn mynd i’r cyfarfod nesaf.
 correct-approval-stands = Roedd cworwm i gymeradwyo cofnodion { $day }, felly mae’r gymeradwyaeth honno’n sefyll.
 correct-recounted = Mae’r ffigurau’n newid ar gyfer { $count } penderfyniad, heb newid y canlyniad.
 correct-others-recounted = Mae’r ffigurau’n newid ar gyfer { $count } penderfyniad arall, heb newid y canlyniad.

@@ -4,6 +4,7 @@ stored-minutes-since = Cofnodwyd ers hynny (nid yw’n rhan o’r cofnodion)
 stored-minutes-erased = Cafodd geiriau neu enw eu dileu o’r cofnodion hyn { MEDDAL($day) }. Mae’r testun yn dangos ble.
 stored-minutes-inquorate = Daeth i’r amlwg nad oedd cworwm yn y cyfarfod a gymeradwyodd y cofnodion hyn, felly rhaid eu cymeradwyo eto.
     .approved = Daeth i’r amlwg nad oedd cworwm mewn cyfarfod a gymeradwyodd y cofnodion hyn. Fe’u cymeradwywyd yn ddilys { MEDDAL($day) }.
+stored-minutes-not-approved = Heb eu cymeradwyo’n ddilys
 stored-minutes-item = { CAP($item) } ({ $ref })
     .motion = { CAP($item) }, cynnig { $number } ({ $ref })
 stored-minutes-stands = Mae ateb y cyfarfod yn sefyll.

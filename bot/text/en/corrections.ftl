@@ -180,7 +180,7 @@ correct-taken = { $count ->
 ## What it would do
 
 correct-no-result-changes = No result changes.
-correct-approval-void = The meeting was not quorate when it approved the minutes of { $day }, so they go to the next meeting.
+correct-approval-void = The meeting was not quorate when it approved the minutes of { $day }. Unless another meeting has approved them, they go to the next.
 correct-approval-stands = The meeting was quorate when it approved the minutes of { $day }, so that approval stands.
 correct-recounted = { $count ->
     [one] The figures change for 1 decision, with the same result.

@@ -4,6 +4,7 @@ stored-minutes-since = Recorded since (not part of the minutes)
 stored-minutes-erased = Words or a name were erased from these minutes on { $day }. The text shows where.
 stored-minutes-inquorate = The meeting that approved these minutes proved to have had no quorum, so they must be approved again.
     .approved = A meeting that approved these minutes proved to have had no quorum. They were validly approved on { $day }.
+stored-minutes-not-approved = Not validly approved
 stored-minutes-item = { CAP($item) } ({ $ref })
     .motion = { CAP($item) }, motion { $number } ({ $ref })
 stored-minutes-stands = The meeting’s answer stands.

@@ -42,7 +42,6 @@ from bot.views.papers.minute_parts import describe_outside_approval
 from bot.views.papers.minute_summaries import in_short
 from bot.views.papers.minutes import note
 from bot.views.papers.stored_minutes import current_minutes
-from storage.facts import MinutesState
 
 MAX_CONTACT_NAME = 100
 
@@ -149,8 +148,7 @@ def minutes(brief: MeetingBrief, words: Words, said: str = "") -> Block:
             row.append(button("minutes.correct", words.say("title-correct"), brief.meeting.id))
     if closed:
         row.append(file_button("minutes", brief.meeting.id, words))
-    is_approved = state == "approved" and not brief.sitting.needs_new_approval
-    if reader is not None and reader.may_run and is_approved and brief.sitting.released_at is None:
+    if reader is not None and reader.may_run and brief.sitting.has_approved_text and brief.sitting.released_at is None:
         row.append(minutes_button("release", brief.meeting.id, words))
         blocks += [context(words.say("minutes-release-publishes"))] if brief.body.public else []
     if brief.sitting.released_at is not None:
@@ -250,6 +248,8 @@ def _render_status(brief: MeetingBrief, words: Words, headline: str, lines: list
     """Give the minutes' status under the key `headline`, unless their approval has proved to have had no quorum."""
     if brief.sitting.needs_new_approval:
         headline, lines = "title-minutes", [words.say("stored-minutes-inquorate"), *lines]
+    elif outside := describe_outside_approval(brief, words):
+        headline, lines = "title-minutes", [outside, *lines]
     return render_message(brief, words, words.say(headline), lines, buttons)
 
 
@@ -325,7 +325,7 @@ def copying(about: NamedMeeting, words: Words, *, mails: bool = False, text: str
 def plain_minutes(about: NamedMeeting, words: Words) -> str:
     """Return the text for people outside the committee: the note of decisions until the minutes are approved."""
     brief = about.outside or about.brief
-    is_approved = brief.sitting.minutes is MinutesState.APPROVED
+    is_approved = brief.sitting.has_approved_text
     blocks = minutes_blocks(brief, words) if is_approved else blocks_of(note(brief, words))
     parts = ("\n".join(_extract_lines(block, {**about.names, **brief.names})) for block in blocks)
     return clean("\n\n".join(parts))

@@ -29,7 +29,7 @@ from bot.views.papers.minute_attendance import describe_disputed_attendance
 from bot.views.papers.minute_parts import describe_outside_approval
 from bot.views.papers.minute_results import describe_standing
 from bot.views.papers.minutes import add_awaited, build_note, list_refusals, quote_record
-from storage.facts import Checkpoint
+from storage.facts import Checkpoint, MinutesState
 
 _QUOTED_NATURE = re.compile(f"(“?){NATURE_PLACEHOLDER.pattern}(”?)")
 
@@ -44,16 +44,20 @@ def mark_approved(paper: Paper, brief: MeetingBrief, checkpoint: Checkpoint | No
 
     The draft may use an earlier layout or wording, so its parts are recognised by their `look`.
     """
-    parts: list[Part] = list(paper.parts)
-    if isinstance(lead := parts[0], Para) and lead.look == "lead":
-        # Drop the invitation to request corrections, and keep any line in the other language.
-        kept = tuple(run for run in lead.runs if run.lang)
-        parts[:1] = [replace(lead, runs=kept)] if kept else []
-    paper, approval = _date_approval(paper, brief)
+    paper, approval = _date_approval(_drop_invitation(paper), brief)
     # Each part of the minutes has its own lines to sign on.
-    groups = groupby(parts, key=_is_signature)
+    groups = groupby(paper.parts, key=_is_signature)
     parts = [part for is_signature, group in groups for part in ([approval, *group] if is_signature else group)]
     return add_verification_code(replace(paper, parts=tuple(parts)), checkpoint, get_words_of(paper))
+
+
+def _drop_invitation(paper: Paper) -> Paper:
+    """Drop a draft's invitation to request corrections, and keep any line in the other language."""
+    lead, *rest = paper.parts
+    if not (isinstance(lead, Para) and lead.look == "lead"):
+        return paper
+    kept = tuple(run for run in lead.runs if run.lang)
+    return replace(paper, parts=(replace(lead, runs=kept), *rest) if kept else tuple(rest))
 
 
 def change_approval_date(paper: Paper, brief: MeetingBrief) -> Paper:
@@ -70,10 +74,13 @@ def _date_approval(paper: Paper, brief: MeetingBrief) -> tuple[Paper, Para]:
     """Return the paper with the date of approval in its status, and the sentence that goes above a signature."""
     words, approved_at = get_words_of(paper), brief.sitting.approval_dated_at or brief.now
     day = words.date(approved_at, brief.meeting.zone)
-    _, separator, which_parts = paper.status.partition(" · ")
-    status = f"{words.say('paper-status-approved', day=day)}{separator}{which_parts}"
     approval = Para(runs=runs(words.say("paper-approved-on", day=day), words))
-    return replace(paper, status=status, at=approved_at), approval
+    return replace(_replace_status(paper, words.say("paper-status-approved", day=day)), at=approved_at), approval
+
+
+def _replace_status(paper: Paper, status: str) -> Paper:
+    _, separator, which_parts = paper.status.partition(" · ")
+    return replace(paper, status=f"{status}{separator}{which_parts}")
 
 
 def _is_signature(part: Part) -> bool:
@@ -140,18 +147,25 @@ def current_minutes(brief: MeetingBrief, words: Words) -> Paper:
     paper = _fill_natures(copy)
     if brief.sitting.minutes_approved_at is not None:
         paper = map_runs(paper if stored.is_approved else mark_approved(paper, brief, None), _without_mentions)
-    paper = _add_void_approval(add_awaited(paper, brief, stored.awaited, words), brief, stored, words)
+    elif brief.sitting.approved_outside_at is not None:
+        paper = _drop_invitation(paper)
+    paper = _add_approval_note(add_awaited(paper, brief, stored.awaited, words), brief, stored, words)
     return _add_postscript(paper, _list_later_events(brief, stored, copy, by_name(brief, words)), words)
 
 
-def _add_void_approval(paper: Paper, brief: MeetingBrief, stored: ReadersCopy, words: Words) -> Paper:
-    """Say at once if an approval had no quorum. Until another replaces it, the stored text gives its date."""
-    if brief.sitting.needs_new_approval:
+def _add_approval_note(paper: Paper, brief: MeetingBrief, stored: ReadersCopy, words: Words) -> Paper:
+    """Say at once if an approval had no quorum, or was of another text. The stored text may give a void one's date."""
+    sitting = brief.sitting
+    if sitting.needs_new_approval:
         note = words.say("stored-minutes-inquorate")
+    elif outside := describe_outside_approval(brief, words):
+        note = outside
     elif (again := stored.approved_again_by) is not None:
         note = words.say("stored-minutes-inquorate.approved", day=words.date(again.held_at, again.zone))
     else:
         return paper
+    if sitting.minutes is MinutesState.APPROVED and not sitting.has_approved_text:
+        paper = _replace_status(paper, words.say("stored-minutes-not-approved"))
     return replace(paper, parts=(Para(runs=runs(note, words), look="note"), *paper.parts))
 
 
@@ -184,7 +198,6 @@ def _list_later_events(brief: MeetingBrief, stored: ReadersCopy, copy: Copy, wor
     text = said_in(copy.unpack()) if changed else ""
     lines = [line for item in brief.items for line in _describe_changes(item, changed, text, brief, words)]
     lines += list_refusals(brief, stored.awaited, words)
-    lines += filter(None, [describe_outside_approval(brief, words)])
     sent_at = brief.sitting.minutes_sent_at
     if sent_at is not None and any(at >= sent_at for at in brief.minuted.denying.values()):
         lines += describe_disputed_attendance(brief, words)

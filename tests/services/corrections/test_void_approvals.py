@@ -127,8 +127,8 @@ async def test_the_preview_and_the_summary_say_that_there_was_no_quorum(world):
     brief = await world.ask(read_correcting, CorrectingQuery, SECRETARY, meeting=second, reader=SECRETARY)
     ((line,),) = describe_effects(brief, brief.correcting.drafts, words())
     assert line == (
-        "The meeting was not quorate when it approved the minutes of Thursday 3 December 2026, "
-        "so they go to the next meeting."
+        "The meeting was not quorate when it approved the minutes of Thursday 3 December 2026. "
+        "Unless another meeting has approved them, they go to the next."
     )
     await put_right(world, second)
     summary = str(render_summary(await look(world, second), words(), "Summary"))
@@ -389,6 +389,45 @@ async def test_minutes_that_were_kept_outside_quorate_return_too(world):
     await start_third(world, third)
     accepted(await world.do(approve_and_store, ApproveMinutes, LEAD, meeting=first, is_outside=True))
     assert "outside Quorate were approved on Thursday 11 March 2027" in await read_minutes(world, first)
+
+
+async def test_a_draft_says_first_that_other_minutes_were_approved_in_its_place(world):
+    first, second = await hold_two(world, is_outside=True)
+    await close(world, second)
+    await put_right(world, second, never_there("gp"))
+    await start_third(world, await call_third(world))
+    accepted(await world.do(approve_and_store, ApproveMinutes, LEAD, meeting=first, is_outside=True))
+    minutes = await read_minutes(world, first)
+    assert minutes.index("This draft is not the approved text") < minutes.index("Present")
+    assert "validly approved" not in minutes
+    assert "may request corrections" not in minutes
+
+
+@pytest.mark.parametrize("restores_first", [True, False])
+async def test_an_approval_of_outside_minutes_never_approves_quorates_text(world, restores_first):
+    first, second = await hold_two(world, is_outside=True)
+    await close(world, second)
+    await put_right(world, second, never_there("gp"))
+    third = await call_third(world)
+    await start_third(world, third, others=5)
+    accepted(await world.do(approve_and_store, ApproveMinutes, LEAD, meeting=first))
+    await close(world, third)
+    corrections = [(second, was_there("gp")), (third, never_there("gp"))]
+    for meeting, correction in corrections if restores_first else reversed(corrections):
+        await put_right(world, meeting, correction)
+
+    minutes = await read_minutes(world, first)
+    assert "outside Quorate were approved on Thursday 14 January 2027" in minutes
+    assert "Not validly approved" in minutes
+    assert "These minutes were approved on Thursday 14 January" not in minutes
+    assert "as circulated" in await read_minutes(world, second)
+    assert "as circulated" not in await read_minutes(world, third)
+    refused(await release(world, first), "minutes-not-approved")
+
+    await put_right(world, third, was_there("gp"))
+    minutes = await read_minutes(world, first)
+    assert ("Approved on Thursday 11 March 2027" in minutes, "not the approved text" in minutes) == (True, False)
+    accepted(await release(world, first))
 
 
 async def test_a_departure_that_is_entered_late_can_take_the_quorum_away(world):
