@@ -109,7 +109,7 @@ class Bookmarks:
         if not await self._engine.read(lambda link: _has_all(link, distinct)):
             await self._engine.write(lambda link: self._mark_if_behind(link, distinct), repeatable=True)
         if self.is_outdated:
-            raise OutdatedError(self._engine.database.dialect.name)
+            raise OutdatedError
 
     async def queue_edit(self, bookmark: Bookmark) -> None:
         """Have the latest message in the committee's channel sent again as an edit, which gives it a new bookmark."""

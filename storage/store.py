@@ -10,6 +10,7 @@ from typing import Any, Protocol
 
 from storage.bookmarks import Bookmarks
 from storage.cleanup import Cleanup
+from storage.database.care import refuse_corrupt
 from storage.database.connection import DbConnection, Sql
 from storage.database.disk import is_disk_full
 from storage.database.engine import Engine, Work
@@ -89,6 +90,10 @@ class Store:
         """Raise if this is known to be a backup that `pg_restore` loaded, or has proved to be an older copy."""
         await asyncio.to_thread(refuse_reloaded, self._engine.database)
         await self.bookmarks.check(())
+
+    async def refuse_corrupt(self) -> None:
+        """Raise CorruptError if the database is damaged. On SQLite, this reads the whole file."""
+        await asyncio.to_thread(refuse_corrupt, self._engine.database)
 
     async def mark_in_use(self) -> None:
         """Record that this is the current database, so that a backup of it is recognised."""
@@ -433,4 +438,4 @@ class Store:
         if not self._running:
             raise NotStoredError("the store is not running")
         if self.bookmarks.is_outdated:
-            raise OutdatedError(self._engine.database.dialect.name)
+            raise OutdatedError

@@ -1,4 +1,4 @@
-"""Database checks for `quorate doctor`: whether the schema is current, and whether commits could be lost."""
+"""Checks for start-up and `quorate doctor`: whether the database is whole and current, and could lose commits."""
 
 from dataclasses import dataclass
 from datetime import UTC, datetime
@@ -6,6 +6,7 @@ from pathlib import Path
 
 from sqlalchemy import Engine, make_url, text
 
+from storage.database.failures import CorruptError
 from storage.database.pooler import has_pooler, shares_sessions
 from storage.database.schema import refuse_newer
 from storage.migrations import read_revisions, schema_is_current
@@ -33,6 +34,14 @@ class DatabaseHealth:
     """Whether that pooler is in transaction mode, which the app refuses."""
     empty: bool = False
     """Whether it has no tables yet."""
+
+
+def refuse_corrupt(database: Engine) -> None:
+    """Raise CorruptError if a SQLite database is inconsistent. It could answer wrongly without any error."""
+    if database.dialect.name == "sqlite":
+        with database.connect() as connection:
+            if connection.execute(text("PRAGMA quick_check(1)")).scalar() != "ok":
+                raise CorruptError
 
 
 def inspect_database(url: str) -> DatabaseHealth:

@@ -31,12 +31,18 @@ class UnfinishedRestoreError(SchemaError):
 class OutdatedError(NotStoredError):
     """The database lacks something that it once had, so a snapshot or an older file has taken its place."""
 
-    def __init__(self, dialect: str) -> None:
-        remedy = "quorate restore --after-pg-restore" if dialect == "postgresql" else "quorate restore FILE"
+    def __init__(self) -> None:
         super().__init__(
             "it is an older copy, which lacks changes that Quorate has recorded. Check DATABASE_URL. "
-            f"If the newer one is lost, run {remedy} (see “After a snapshot” in docs/administration/restoring.md)."
+            "If the newer one is lost, follow “After a snapshot” in docs/administration/restoring.md."
         )
+
+
+class CorruptError(NotStoredError):
+    """A SQLite file is inconsistent, as when it was copied over the database but the old journal stayed."""
+
+    def __init__(self) -> None:
+        super().__init__("it is damaged. Restore a backup (see docs/administration/restoring.md).")
 
 
 class InUseError(Exception):

@@ -158,7 +158,7 @@ class PostgresEngine:
         is_current = self._is_current(DbConnection(connection, self.database.dialect, self._known))
         connection.commit()
         if not is_current:
-            raise OutdatedError(self.database.dialect.name)
+            raise OutdatedError
         pooled.info["is_checked"] = True
 
     def _drop_if_lost(self, pooled: PoolProxiedConnection, error: BaseException) -> bool:

@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import shutil
 import sqlite3
 from contextlib import AsyncExitStack, closing
 from dataclasses import dataclass
@@ -16,7 +17,7 @@ from bot.app import Quorate
 from bot.delivery import channel_bookmarks
 from bot.demo.app import list_demo_routes
 from bot.jobs import scheduler
-from storage.database.failures import OutdatedError
+from storage.database.failures import CorruptError, OutdatedError
 from storage.facts import Act
 from tests.support.clock import read_now
 from tests.support.databases import copy_of, new_database, sqlite_url
@@ -172,6 +173,21 @@ async def test_a_snapshot_from_before_any_committee_is_served_once_it_is_restore
     await finish_restore(empty, site.folder)
     await site.start(empty, folder=site.folder)
     assert await site.demo.bot.store.bodies() == ()
+
+
+@on_sqlite
+async def test_an_old_file_with_the_journal_that_a_crash_left_is_refused(site):
+    snapshot = await site.take_snapshot()
+    for title in ("Roof repairs", "Winter leaflets", "Buy a van"):
+        await start_vote(site.demo.bot.store, title, site.team)
+    await site.workspace.said("Buy a van")
+    await site.take_snapshot()
+    await vote(site.demo.bot.store, "U0GP", Database(site.url, site.folder).rows("decisions")[-1]["id"], site.team)
+    shutil.copy(f"{site.url.removeprefix('sqlite:///')}-wal", f"{snapshot.removeprefix('sqlite:///')}-wal")
+    await site.stop()
+
+    with pytest.raises(CorruptError):
+        await site.start(snapshot, history=False)
 
 
 @on_sqlite
