@@ -21,7 +21,7 @@ from storage.database.failures import CorruptError, OutdatedError
 from storage.facts import Act
 from tests.support.clock import read_now
 from tests.support.databases import copy_of, new_database, sqlite_url
-from tests.support.operating.restoring import Database, act, find_cluster, quorate, start_vote, vote
+from tests.support.operating.restoring import Database, accept, act, find_cluster, quorate, start_vote, vote
 from tests.support.stories.workspace import CHANNEL, open_workspace, shown
 from tests.support.waiting import until
 
@@ -225,6 +225,21 @@ async def test_a_snapshot_from_before_or_after_a_restore_is_refused_too(site, wi
     for snapshot in earlier, later:
         with pytest.raises(OutdatedError):
             await site.start(snapshot, **settings)
+
+
+@on_sqlite
+async def test_a_restore_that_knew_nothing_of_its_loss_excuses_no_later_one(site):
+    site.url = await site.lose_a_vote()
+    with pytest.raises(OutdatedError):
+        await site.start(site.url)
+    await finish_restore(site.url, site.folder)
+    await site.start(site.url)
+    snapshot = await site.take_snapshot(folder=site.folder)
+    await accept(site.demo.bot.store, site.team)
+    await site.stop()
+
+    with pytest.raises(OutdatedError):
+        await site.start(snapshot, folder=site.folder, history=False)
 
 
 @on_sqlite
