@@ -72,13 +72,15 @@ MAX_MEETINGS = 8
 MAX_LATE_ITEMS = 5
 
 
-def render_controls(brief: MeetingBrief, words: Words, *, is_waiting: bool) -> Block:
+def render_controls(brief: MeetingBrief, words: Words, *, is_waiting: bool) -> list[Block]:
     """Render the reader's most useful buttons, with the next step highlighted, and a menu of the rest."""
     steps = list(_list_steps(brief, words, is_waiting=is_waiting))
     choices = [*map(primary, steps[:1]), *steps[1:], *_list_usual(brief, words), *_list_occasional(brief, words)]
+    if not choices:  # Slack refuses an empty row.
+        return []
     if len(choices) == MAX_BUTTONS + 1 and len(brief.items) <= ITEMS_ON_PAGE:  # A menu of one would save nothing.
-        return actions("agenda", *choices)
-    return actions("agenda", *choices[:MAX_BUTTONS], more_menu(words.say("details-more"), *choices[MAX_BUTTONS:]))
+        return [actions("agenda", *choices)]
+    return [actions("agenda", *choices[:MAX_BUTTONS], more_menu(words.say("details-more"), *choices[MAX_BUTTONS:]))]
 
 
 def _list_steps(brief: MeetingBrief, words: Words, *, is_waiting: bool) -> Iterator[Block]:
@@ -200,7 +202,7 @@ def agenda(brief: MeetingBrief, words: Words, said: str = "", *, showing: str = 
     blocks += render_opening_words(brief)
     blocks += rows or [rich(paragraph(words.say("agenda-empty")))]
     blocks += recalled(brief, words)[:1]  # Its button is among the controls.
-    blocks.append(render_controls(brief, words, is_waiting=is_waiting))
+    blocks += render_controls(brief, words, is_waiting=is_waiting)
     notice = [] if brief.notice is None else [words.finding(brief.notice, brief.terms)]
     notes = [describe_next(brief, words, is_waiting=is_waiting), *(describe_consent(brief, words) or notice)]
     blocks += [context(line) for line in notes if line]
