@@ -8,7 +8,7 @@ import pytest
 from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
 from bot.rules.terms.reading import read_terms
 from bot.text import body_words, person, plainly, tongues, words
-from bot.text.catalogue import languages
+from bot.text.catalogue import languages, source
 from bot.text.welsh import article, aspirate, soften
 from tests.support.services.world import FILL, terms_data
 from tests.support.views.handed_in import terms
@@ -34,6 +34,15 @@ def test_each_sentence_can_be_said_of_any_number(language, number):
         facts = {fact: chosen[fact] if fact in of_words else number for fact in found.facts}
         said = say.say(key, **facts)
         assert key in BRACED or not re.search(r"[{}]|(?<!^)  ", said), key
+
+
+def test_a_date_is_softened_after_a_preposition():
+    """A date may start with its weekday, and "ar dydd Iau" must be "ar ddydd Iau"."""
+    unsoftened = r"(?i)(?<![\w’-])(?:ar|o|i|hyd|tan) \{ \$(?:day|date|when|since|until|moment|held_at) \}"
+    assert re.findall(unsoftened, source("cy")) == []
+    assert (
+        SAY.say("duty-ratification", date=SAY.day(date(2026, 12, 17))) == "I’w gadarnhau ar ddydd Iau 17 Rhagfyr 2026"
+    )
 
 
 @pytest.mark.parametrize("language", languages())

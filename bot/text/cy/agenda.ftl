@@ -117,7 +117,7 @@ agenda-untitled-paper = Papur { $number }, ar { $site }
 agenda-no-papers-in-part = Nid oes papurau ar gyfer y rhan hon o’r cyfarfod.
 agenda-report-attention = Materion i gael sylw:
 agenda-report-concern = Pryderon am gyllid neu gynnydd:
-agenda-report-repeated = O’r adroddiad diwethaf, a anfonwyd ar { $day }:
+agenda-report-repeated = O’r adroddiad diwethaf, a anfonwyd ar { MEDDAL($day) }:
 
 ## What officers are told before a meeting
 

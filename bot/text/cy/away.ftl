@@ -186,8 +186,8 @@ cover-presumed = Rydych eisoes wedi eich enwi, felly nid oes angen derbyn.
 cover-for-item = Ar gyfer yr eitem hon ac unrhyw is-eitemau yn unig: { $title }
     .confidential = Ar gyfer un eitem gyfrinachol ac unrhyw is-eitemau yn unig.
 cover-leaves-out = { $count ->
-    [one] Nid yw hyn yn cynnwys y cyfarfod ar { $days }.
-   *[other] Nid yw hyn yn cynnwys y cyfarfodydd ar { $days }.
+    [one] Nid yw hyn yn cynnwys y cyfarfod ar { MEDDAL($days) }.
+   *[other] Nid yw hyn yn cynnwys y cyfarfodydd ar { MEDDAL($days) }.
  }
 cover-not-needed = Nid oes angen i chi ddirprwyo ar ran { $member } yn y cyfarfod hwn.
 cover-needed = Rydych nawr yn dirprwyo ar ran { $member } yn y cyfarfod hwn.

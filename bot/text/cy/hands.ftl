@@ -47,8 +47,8 @@ received-show-of-hands = drwy godi dwylo
 hands-receipt-own = Rydych wedi cofnodi eich pleidlais: { $choice } (drwy godi dwylo).
 hands-receipt-for = Mae { $who } wedi cofnodi eich pleidlais ar ran { $member }: { $choice } (drwy godi dwylo).
 hands-receipt-own-for = Rydych wedi cofnodi eich pleidlais ar ran { $member }: { $choice } (drwy godi dwylo).
-hands-meeting-date = Cynhaliwyd y bleidlais yn y cyfarfod ar { $date }.
-hands-enter-own = Dewiswch sut y gwnaethoch bleidleisio yn y cyfarfod ar { $date }.
+hands-meeting-date = Cynhaliwyd y bleidlais yn y cyfarfod ar { MEDDAL($date) }.
+hands-enter-own = Dewiswch sut y gwnaethoch bleidleisio yn y cyfarfod ar { MEDDAL($date) }.
 minute-hand = { $name } ({ $choice ->
     [for] o blaid
     [against] yn erbyn

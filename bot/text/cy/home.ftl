@@ -37,7 +37,7 @@ committee-year-late = ⚠️ Erbyn { $day }, cyn y cyfarfod hwn
 committee-year-review = { $committee }: adolygu’r cylch gorchwyl
 committee-year-moved = Symudwyd i’r cyfarfod cynharach. I ddadwneud hyn, tynnwch yr eitem o’r agenda honno.
 committee-year-moved-late = Symudwyd i’r cyfarfod cynharach fel eitem hwyr, y mae angen cytuno arni.
-button-bring-forward = Symud i { $day }
+button-bring-forward = Symud i { MEDDAL($day) }
 committee-no-minutes = { $count ->
     [one] Dim cofnodion ar gyfer { $day }
    *[other] Cyfarfodydd heb gofnodion: { $count }
@@ -81,12 +81,12 @@ home-secretary = Ysgrifennydd: { $committees }
 home-secretary-of-all = Ysgrifennydd pob un o’ch pwyllgorau
 home-cover = Pwy sydd yn eich lle
 home-covered = Mae { $who } yn eich lle
-home-covered-until = Mae { $who } yn eich lle tan { $day }
+home-covered-until = Mae { $who } yn eich lle tan { MEDDAL($day) }
 home-away = Cofnodwyd eich bod i ffwrdd
-home-away-until = Cofnodwyd eich bod i ffwrdd tan { $day }
+home-away-until = Cofnodwyd eich bod i ffwrdd tan { MEDDAL($day) }
 home-deputy-named = Wedi eich enwi’n { MEDDAL($alternate) } ar ran { $who }
-home-deputy-from = { CAP($alternate) } ar ran { $who } o { $day }
-home-deputy-until = { CAP($alternate) } ar ran { $who } tan { $day }
+home-deputy-from = { CAP($alternate) } ar ran { $who } o { MEDDAL($day) }
+home-deputy-until = { CAP($alternate) } ar ran { $who } tan { MEDDAL($day) }
 home-deputy-on = { CAP($alternate) } ar ran { $who } yng nghyfarfod { $day }
 
 ## Buttons

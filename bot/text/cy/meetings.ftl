@@ -198,7 +198,7 @@ confidential-reason = Rheswm
     .hint = Gall pawb weld y rheswm. Gadewch yn wag os nad yw’r eitem yn gyfrinachol mwyach.
 confidential-done = Mae’r eitem yn gyfrinachol nawr, gyda’i phapurau, ei phenderfyniadau a’i chofnodion. Ni ellir galw hysbysiadau, e-byst na chopïau a lawrlwythwyd yn ôl.
 confidential-done-with-later = Mae’r eitem yn gyfrinachol nawr, gyda’i phapurau, ei phenderfyniadau a’i chofnodion. Felly hefyd yr hyn a ddeilliodd ohoni: { $later }. Ni ellir galw hysbysiadau, e-byst na chopïau a lawrlwythwyd yn ôl.
-confidential-later-items = busnes yn y cyfarfod ar { $date }
+confidential-later-items = busnes yn y cyfarfod ar { MEDDAL($date) }
 confidential-ended = Nid yw’r eitem yn gyfrinachol. Gall pawb sy’n gweld yr agenda ei darllen.
 
 ## Papers
@@ -600,5 +600,6 @@ letter-ask = Os dylai rhywun arall gael hwn, rhowch wybod i ysgrifennydd { $body
 ## Downloads
 
 file-comes = Mae eich ffeil ar ei ffordd. Edrychwch yn eich negeseuon gan Quorate.
+file-name-decision = Ychwanegwch gyfeirnod penderfyniad sydd wedi cau, fel /quorate file notice CYFEIRNOD. Mae’r cyfeirnod ar ei ganlyniad.
 file-none = Nid oes dim i chi ei lawrlwytho. Dim ond i bobl ar bwyllgor y mae dogfennau ar gael.
 confidential-no-item = Nid oes eitem ar yr agenda hon y gallwch ei marcio’n gyfrinachol.

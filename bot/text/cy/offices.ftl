@@ -62,8 +62,8 @@ check-records-voters = Gallai rhestr wedi’i gludo roi pleidleisiau ychwanegol,
 check-records-signatories = Gallai pwyllgor digyswllt benodi llofnodwr. Gwiriwch y dylai’r bobl hyn lofnodi: { $names }.
 check-records-public = Mae’r busnes hwn yn gyhoeddus, er iddo ddeillio o fusnes cyfrinachol: { $names }.
     .how = I’w guddio, dewiswch Nodi’n gyfrinachol ar ei eitem agenda, neu ar yr eitem y daeth ohoni.
-check-records-item = eitem { $number } ar { $date }
-    .unnumbered = busnes ar { $date }
+check-records-item = eitem { $number } ar { MEDDAL($date) }
+    .unnumbered = busnes ar { MEDDAL($date) }
 
 ## A member who has two places
 

@@ -63,7 +63,7 @@ restore-button-lost = Ni chofnodwyd dim. Cafodd testun y neges hon ei golli pan 
 
 restore-new-deadline = { $what ->
     [casting_until] Rhowch eich pleidlais fwrw erbyn { $moment }.
-    [veto_until] Gallwch nawr lofnodi neu roi feto tan { $moment }.
+    [veto_until] Gallwch nawr lofnodi neu roi feto tan { MEDDAL($moment) }.
    *[closes_at] Y dyddiad cau newydd yw { $moment }.
     }
 restore-more-time = { $what ->
@@ -83,7 +83,7 @@ restore-office = swyddog
     .secretariat = ysgrifennydd
     .signatory = llofnodwr
 restore-rulings = Newidiadau i fuddiannau yn { $business }:
-restore-item-at = { $item } yn y cyfarfod ar { $when }
+restore-item-at = { $item } yn y cyfarfod ar { MEDDAL($when) }
 restore-unlisted-item = eitem
 restore-ruling = { $state ->
     [take-part] Y dyfarniad y caiff { $who } bleidleisio.

@@ -190,7 +190,7 @@ decided-interest = { $member }: { $kind }. { $ruling ->
  }
 decided-abstain = { $member }: gofynnodd { $who } i’r aelod ymatal.
 decided-abstain-lifted = { $member }: gofynnodd { $who } i’r aelod ymatal, ond cafodd bleidleisio wedyn.
-decided-not-ratified = Heb ei gadarnhau ar { $date }
+decided-not-ratified = Heb ei gadarnhau ar { MEDDAL($date) }
 decided-before-refusal = Mae gweddill y dudalen hon yn ymwneud â’r penderfyniad na chadarnhawyd gan y cyfarfod.
 title-readings = Rheolau a ddilynwyd
 readings-none = Nid oedd angen dehongli unrhyw gymal ar gyfer y canlyniad hwn.
@@ -531,8 +531,8 @@ entry-asked = { $count ->
    *[other] Cadarnhewch { $count } canlyniad
 }
 entry-intro = { $count ->
-    [one] Cofnododd { $who } hyn ar gyfer y cyfarfod ar { $date }. Ni fydd mewn grym nes i chi ei gadarnhau.
-   *[other] Cofnodwyd y rhain ar gyfer y cyfarfod ar { $date }. Ni fyddant mewn grym nes i chi eu cadarnhau.
+    [one] Cofnododd { $who } hyn ar gyfer y cyfarfod ar { MEDDAL($date) }. Ni fydd mewn grym nes i chi ei gadarnhau.
+   *[other] Cofnodwyd y rhain ar gyfer y cyfarfod ar { MEDDAL($date) }. Ni fyddant mewn grym nes i chi eu cadarnhau.
 }
 entry-casting = Eich pleidlais fwrw: { $choice }
 entry-newcomers = Yn cyfrif { $who }, y cofnodwyd y penodiad ar ôl i’r cyfarfod ddechrau

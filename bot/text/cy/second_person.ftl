@@ -29,6 +29,6 @@ entry-objection = { $kind ->
 
 ## In the minutes
 
-minute-reopened = Ailagorwyd cofnod y cyfarfod hwn ar { $day }, ar ôl iddo gael ei gau, ac ychwanegwyd busnes.
+minute-reopened = Ailagorwyd cofnod y cyfarfod hwn ar { MEDDAL($day) }, ar ôl iddo gael ei gau, ac ychwanegwyd busnes.
 minute-casting-refused = Ni chadarnhaodd { $who } y bleidlais fwrw a gofnodwyd.
     .tie = Cofnodwyd bod y bleidlais yn gyfartal ({ $figures }). Ni chadarnhaodd { $who } y bleidlais fwrw, felly ni phenderfynwyd dim.

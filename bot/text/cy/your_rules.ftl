@@ -77,7 +77,7 @@ button-rules-agree = Cytuno
 button-rules-disagree = Anghytuno
 review-nothing-else = Nid oes dim arall yn newid.
 review-no-change = Nid oes unrhyw reol yn newid.
-review-superseded = Bydd rheolau a gymeradwywyd yn gynharach yn disodli’r rhain ar { $day }. Dewiswch y dyddiad hwnnw neu un hwyrach i gadw’r newid hwn.
+review-superseded = Bydd rheolau a gymeradwywyd yn gynharach yn disodli’r rhain ar { MEDDAL($day) }. Dewiswch y dyddiad hwnnw neu un hwyrach i gadw’r newid hwn.
 finding-rules-unset = Mae rhai o’ch rheolau heb eu gosod eto
     .next = Dewiswch Newid rheolau i’w gosod.
 

@@ -607,5 +607,6 @@ letter-ask = If this should go to someone else, tell the secretary of { $body }.
 ## Downloads
 
 file-comes = Your file is on its way. Look in your messages from Quorate.
+file-name-decision = Add the reference of a decision that has closed, as in /quorate file notice REFERENCE. Its result shows the reference.
 file-none = There’s nothing for you to download. Documents are only available to people on a committee.
 confidential-no-item = There is no item on this agenda that you can mark as confidential.
