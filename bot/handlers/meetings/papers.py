@@ -210,7 +210,10 @@ async def _open_notice_form(context: HandlerContext, interaction: Interaction, r
     """Open the download form for the notice of the named decision, or else of the last one that closed."""
     query = DocumentQuery(act=interaction.act, document=Document.NOTICE, about=reference, channel=interaction.channel)
     result = await context.read(document, query)
-    if isinstance(result, Refusal):
+    if isinstance(result, Refusal) and not reference:
+        words = await context.words(interaction)
+        await context.open_modal(interaction, pages.page(words, "file", [words.say("file-name-decision")]))
+    elif isinstance(result, Refusal):
         await context.open_modal(interaction, await render_refusal_page(context, interaction, result.finding))
     elif isinstance(result.about, NoticeBrief):
         about = result.about.decision.decision.id

@@ -86,6 +86,9 @@ async def test_the_notice_of_a_decision_is_had_by_its_reference_once_it_is_close
     await demo.slack.command(PHARMACY, "C0CLUSTER", f"/quorate file {ref}")
     assert "still open" in str(demo.slack.view(PHARMACY)["blocks"])
     await demo.slack.close(PHARMACY)
+    await demo.slack.command(PHARMACY, "C0CLUSTER", "/quorate file notice")
+    assert "Add the reference of a decision that has closed" in str(demo.slack.view(PHARMACY)["blocks"])
+    await demo.slack.close(PHARMACY)
     await demo.advance(timedelta(days=14))
     for typed in (ref, f"notice {ref.upper()}"):
         await demo.slack.command(PHARMACY, "C0CLUSTER", f"/quorate file {typed}")
