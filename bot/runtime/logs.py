@@ -9,7 +9,7 @@ from typing import Any, TextIO, cast
 
 import structlog
 
-_QUIET = ("slack_sdk", "slack_bolt", "aiohttp.access", "sqlalchemy", "alembic", "apscheduler")
+_QUIET = ("slack_sdk", "slack_bolt", "aiohttp.access", "sqlalchemy", "alembic", "apscheduler", "psycopg")
 
 
 def set_up_logs(kind: str = "text") -> None:
