@@ -169,7 +169,7 @@ class BlankForm(Said):
     also replaces the class's `vote_by_channel`.
 
     A `names` blank lists seats, one per line. A `choice` blank asks how to read an ambiguous point, and the first of
-    its `answers` applies until the body chooses another. With `no_preset`, set-up presets none and needs an answer.
+    its `answers` applies until the body chooses another. With `no_preset`, a new body must choose one.
     """
 
     name: Id
