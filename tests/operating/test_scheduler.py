@@ -10,8 +10,10 @@ import pytest
 from structlog.testing import capture_logs
 
 from bot.app import Quorate
+from bot.delivery.channel_bookmarks import ChannelBookmarks
 from bot.jobs import periodic
-from bot.jobs.scheduler import Job, Scheduler, list_jobs
+from bot.jobs.scheduler import Job, Scheduler, list_bookmark_jobs, list_jobs
+from bot.runtime.bookmark_file import BookmarkFile
 from bot.runtime.settings import Settings
 from bot.upgrades.runner import upgrade_data
 from tests.bench import SECRET
@@ -143,6 +145,13 @@ def test_the_table_holds_all_periodic_work_on_the_record():
         (periodic.prepare_homes, timedelta(minutes=1), True),
         (periodic.record_heartbeat, timedelta(minutes=1), True),
     ]
+
+
+def test_bookmarks_go_to_slack_each_minute_if_its_history_can_be_read():
+    file, channels, sweep = BookmarkFile(None, None), ChannelBookmarks(None, None), timedelta(seconds=5)
+    both = [(file.update, sweep), (channels.catch_up, timedelta(minutes=1))]
+    assert [(job.run, job.interval) for job in list_bookmark_jobs(file, channels, sweep)] == both
+    assert [(job.run, job.interval) for job in list_bookmark_jobs(file, None, sweep)] == both[:1]
 
 
 @pytest.mark.parametrize("rows", [slice(0, 1), slice(1, 2), slice(None)], ids=["closing", "reminders", "all"])

@@ -44,6 +44,10 @@ SENT = (
     "INSERT INTO nominations (team, id, body, decision, seat, person, nominated_by, nominated_at, state)"
     " SELECT team, 'N1', 'B000000001', decision, seat, 'U99', 'U2', cast_at, 'ended' FROM ballots WHERE seat = 'm2'"
 )
+RESTORED = (
+    "INSERT INTO events (team, origin, seq, prev, leaf, type, at, bytes) SELECT team, origin, 900, 'p900', 'l900',"
+    " 'terminal:restore:done', '2900-01-01T00:00:00.000000+00:00', bytes FROM events LIMIT 1"
+)
 
 
 @pytest.mark.parametrize("was_checked_later", [True, False])
@@ -58,6 +62,21 @@ def test_an_upgrade_records_when_each_committee_was_last_seen(empty, was_checked
     store.migrate()
     ((upgraded_at, seen_at, at),) = execute(empty, "SELECT upgraded_at, seen_at, at FROM heads WHERE body IS NOT NULL")
     assert upgraded_at == (seen_at if was_checked_later else at)
+    store.dispose()
+
+
+@pytest.mark.parametrize("was_restored", [True, False])
+def test_an_upgrade_records_when_an_earlier_release_last_restored_the_database(empty, was_restored):
+    store = open_store(empty)
+    database = store._engine.database
+    migrate(database, revisions()[0])
+    load_first(database)
+    migrate(database, "0167")
+    for seq in (901, 902) if was_restored else ():
+        execute(empty, RESTORED.replace("900", str(seq)))
+    store.migrate()
+    ((restored_at,),) = execute(empty, "SELECT restored_at FROM instance")
+    assert str(restored_at).startswith("2902-01-01") if was_restored else restored_at is None
     store.dispose()
 
 
