@@ -112,7 +112,7 @@ class Quorate:
         await start_store(self.store, self.settings.database_url)
         self.clock.by = self.store.time
         self._on_stop(CLOSE_SECONDS, self.store.stop)
-        await self.store.refuse_corrupt()
+        await self.store.refuse_damaged()
         await self.store.refuse_unfinished_restore()
         bookmark = BookmarkFile(self.store.bookmarks, self.folder)
         await bookmark.check()

@@ -10,7 +10,7 @@ from typing import Any, Protocol
 
 from storage.bookmarks import Bookmarks
 from storage.cleanup import Cleanup
-from storage.database.care import refuse_corrupt
+from storage.database.care import refuse_damaged
 from storage.database.connection import DbConnection, Sql
 from storage.database.disk import is_disk_full
 from storage.database.engine import Engine, Work
@@ -91,9 +91,9 @@ class Store:
         await asyncio.to_thread(refuse_reloaded, self._engine.database)
         await self.bookmarks.check(())
 
-    async def refuse_corrupt(self) -> None:
-        """Raise CorruptError if the database is damaged. On SQLite, this reads the whole file."""
-        await asyncio.to_thread(refuse_corrupt, self._engine.database)
+    async def refuse_damaged(self) -> None:
+        """Raise DamagedError if the database is damaged. On SQLite, this reads the whole file."""
+        await asyncio.to_thread(refuse_damaged, self._engine.database)
 
     async def mark_in_use(self) -> None:
         """Record that this is the current database, so that a backup of it is recognised."""

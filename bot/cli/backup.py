@@ -16,9 +16,10 @@ from bot.cli.options import CommandError, prints_command_errors
 from bot.delivery.slack_client import in_plain_words
 from bot.runtime.clock import Clock
 from storage.database.dumping import dump
-from storage.database.failures import DumpError, ForgetfulError
+from storage.database.failures import DamagedError, DumpError, ForgetfulError
 from storage.database.last_backup import record_backup
 from storage.database.reloading import mark_as_backup
+from storage.database.sqlite_file import find_damage
 from storage.snapshot import open_snapshot
 
 _DATED_NAME = re.compile(r"quorate-\d{4}-\d\d-\d\d-\d{6}-(?P<installation>\w+)\.(db|dump)")
@@ -102,10 +103,6 @@ def _explain(error: Exception) -> str:
     return f"{reason}. Check that neither the database's disk nor the backup's is full." if is_io_error else reason
 
 
-class DamagedError(Exception):
-    """A database file is corrupt."""
-
-
 def sqlite_file(database: str) -> Path | None:
     """Return the file path in a SQLite database URL, or None if the URL is for another kind of database."""
     url = make_url(database)
@@ -125,8 +122,7 @@ def copy_whole(source: Path, target: Path) -> None:
     ):
         old.backup(new)
         new.execute("PRAGMA journal_mode = DELETE")
-        (integrity,) = new.execute("PRAGMA integrity_check(1)").fetchone()
-    if integrity != "ok":
-        raise DamagedError(f"{source} is damaged: {integrity}")
+        if damage := find_damage(new):
+            raise DamagedError(f"{source} is damaged: {damage}")
     with target.open("rb") as written:
         os.fsync(written.fileno())

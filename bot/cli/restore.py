@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, TextIO
 from sqlalchemy import make_url
 from sqlalchemy.exc import SQLAlchemyError
 
-from bot.cli.backup import DamagedError, copy_whole, sqlite_file
+from bot.cli.backup import copy_whole, sqlite_file
 from bot.cli.database import COULD_NOT
 from bot.cli.options import CommandError
 from bot.delivery.slack_client import in_plain_words, is_disk_full
@@ -30,9 +30,10 @@ from bot.text import plainly, words
 from bot.upgrades.runner import upgrade_data
 from bot.views.bodies.restore import describe_change
 from storage.database.dumping import is_dump, load
-from storage.database.failures import DumpError, InUseError
+from storage.database.failures import DamagedError, DumpError, InUseError
 from storage.database.replacing import stage_replacement
 from storage.database.schema import refuse_newer
+from storage.database.sqlite_file import find_damage
 from storage.snapshot import Snapshot, connect_read_only, open_snapshot, read_sqlite
 
 JOURNAL_SUFFIXES = ("-wal", "-shm", "-journal")
@@ -106,7 +107,7 @@ def _refuse_if_locked(file: Path) -> None:
 
 def is_intact(connection: sqlite3.Connection) -> bool:
     try:
-        return bool(connection.execute("PRAGMA integrity_check(1)").fetchone() == ("ok",))
+        return not find_damage(connection)
     except sqlite3.Error:
         return False
 

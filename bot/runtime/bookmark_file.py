@@ -13,7 +13,7 @@ import structlog
 from pydantic import TypeAdapter, ValidationError
 
 from storage.bookmarks import Bookmark, Bookmarks
-from storage.database.failures import OutdatedError
+from storage.database.failures import OutdatedError, ReplacedError
 
 log = structlog.get_logger(__name__)
 
@@ -42,7 +42,7 @@ class BookmarkFile:
         """Bookmark the latest event, unless the database has gone back in time since the last call."""
         try:
             bookmark = await self.bookmarks.advance()
-        except OutdatedError as error:
+        except (OutdatedError, ReplacedError) as error:
             if not self._has_reported:
                 log.error("database out of date", advice=f"Stop Quorate. The database cannot be used: {error}")  # noqa: TRY400
             self._has_reported = True

@@ -1,12 +1,14 @@
 """Checks for start-up and `quorate doctor`: whether the database is whole and current, and could lose commits."""
 
+from contextlib import closing
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
+from typing import Any
 
 from sqlalchemy import Engine, make_url, text
 
-from storage.database.failures import CorruptError
+from storage.database.failures import DamagedError
 from storage.database.pooler import has_pooler, shares_sessions
 from storage.database.schema import refuse_newer
 from storage.migrations import read_revisions, schema_is_current
@@ -36,12 +38,13 @@ class DatabaseHealth:
     """Whether it has no tables yet."""
 
 
-def refuse_corrupt(database: Engine) -> None:
-    """Raise CorruptError if a SQLite database is inconsistent. It could answer wrongly without any error."""
+def refuse_damaged(database: Engine) -> None:
+    """Raise DamagedError if a SQLite database is inconsistent. It could answer wrongly without any error."""
     if database.dialect.name == "sqlite":
-        with database.connect() as connection:
-            if connection.execute(text("PRAGMA quick_check(1)")).scalar() != "ok":
-                raise CorruptError
+        with closing(database.raw_connection()) as pooled:
+            connection: Any = pooled.driver_connection
+            if sqlite_file.find_damage(connection, is_quick=True):
+                raise DamagedError("it is damaged. Restore a backup (see docs/administration/restoring.md).")
 
 
 def inspect_database(url: str) -> DatabaseHealth:

@@ -38,11 +38,18 @@ class OutdatedError(NotStoredError):
         )
 
 
-class CorruptError(NotStoredError):
-    """A SQLite file is inconsistent, as when it was copied over the database but the old journal stayed."""
+class ReplacedError(NotStoredError):
+    """The SQLite file was moved, deleted or overwritten while this process had it open."""
 
     def __init__(self) -> None:
-        super().__init__("it is damaged. Restore a backup (see docs/administration/restoring.md).")
+        super().__init__(
+            "its file was moved, deleted or overwritten while Quorate was running. Put it back beside its -wal file, "
+            "or restore a backup (see docs/administration/restoring.md)."
+        )
+
+
+class DamagedError(NotStoredError):
+    """A database or a backup is inconsistent, as when a file was copied over the database but the journal stayed."""
 
 
 class InUseError(Exception):

@@ -20,6 +20,9 @@ from typing import Any
 from sqlalchemy import Engine as Database
 from sqlalchemy.exc import SQLAlchemyError
 
+from storage.database.failures import ReplacedError
+from storage.database.file_watch import FileWatch
+
 CHECKPOINT_AFTER, CHECKPOINT_WHEN_IDLE, IDLE_SECONDS = 256, 64, 1.0
 """Commits between checkpoints under load, the lower threshold when idle, and the seconds that count as idle.
 
@@ -29,14 +32,15 @@ MAX_REWRITE_BYTES = 200 * 1024 * 1024
 """The largest database that is rewritten after an erasure. Votes wait for the rewrite, so it has to be short."""
 _READER_PAUSES = (0.0, 0.02, 0.05, 0.1, 0.25, 0.5, 1.0)
 """The seconds that each attempt at emptying the WAL gives readers to finish."""
-_FAILURES = (sqlite3.Error, SQLAlchemyError, OSError)
+_FAILURES = (sqlite3.Error, SQLAlchemyError, OSError, ReplacedError)
 
 
 class WalCheckpointer:
     """Says when a checkpoint is due. The writer then runs `checkpoint` between two of its transactions."""
 
-    def __init__(self, database: Database) -> None:
+    def __init__(self, database: Database, file: FileWatch) -> None:
         self._database = database
+        self._file = file
         self._wake_writer: Callable[[], None] | None = None
         self._commits = 0
         self._needs_rewrite = self._needs_truncate = False
@@ -76,6 +80,7 @@ class WalCheckpointer:
         self._commits, self.is_due = 0, False
         with (
             suppress(*_FAILURES),
+            self._file.writing(),
             closing(self._database.raw_connection()) as lock,  # Closing it rolls back, which releases the lock.
             closing(self._database.raw_connection()) as copier,
         ):
@@ -89,7 +94,7 @@ class WalCheckpointer:
         Only VACUUM removes those.
         """
         self._needs_rewrite = self._needs_truncate = True
-        with suppress(*_FAILURES), closing(self._database.raw_connection()) as pooled:
+        with suppress(*_FAILURES), self._file.writing(), closing(self._database.raw_connection()) as pooled:
             connection: Any = pooled.driver_connection
             pooled.detach()  # Its settings are about to change.
             pages, size = (connection.execute(f"PRAGMA page_{name}").fetchone()[0] for name in ("count", "size"))

@@ -12,6 +12,7 @@ import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime, timedelta
+from pathlib import Path
 from typing import Any, NamedTuple
 
 from sqlalchemy import PoolProxiedConnection, bindparam, select, update
@@ -20,10 +21,11 @@ from storage import tables as t
 from storage.database.batch_reads import BatchReadConnection
 from storage.database.connection import PURGE, DbConnection
 from storage.database.engine import STOP_TIMEOUT_SECONDS, Work, resolve
-from storage.database.failures import NotStoredError
+from storage.database.failures import NotStoredError, ReplacedError
+from storage.database.file_watch import FileWatch
 from storage.database.group_commit import GroupCommitConnection, QueryCache
 from storage.database.journal import WalCheckpointer
-from storage.database.sqlite_file import BUSY_TIMEOUT_MS, open_database
+from storage.database.sqlite_file import BUSY_TIMEOUT_MS, find_damage, open_database
 
 MAX_BATCH = 64
 """The maximum number of service calls in one group commit."""
@@ -53,7 +55,9 @@ class SqliteEngine:
         self.read_only = open_database(url, read_only=True)
         """Readers have their own pool, because changing `query_only` discards a connection's compiled statements."""
         self.host: Callable[[], datetime] = lambda: datetime.now(UTC)
-        self._journal = WalCheckpointer(self.database)
+        self._file = FileWatch(Path(str(self.database.url.database)))
+        self._journal = WalCheckpointer(self.database, self._file)
+        self._is_current: Work[bool] = lambda _: True
         self._queue: list[_Job] = []
         self._writer_task: asyncio.Task[None] | None = None
         self._write_connection: PoolProxiedConnection | None = None
@@ -68,6 +72,7 @@ class SqliteEngine:
 
     async def start(self, posted: Callable[[], None]) -> None:
         """Start the reader threads and the thread that waits for the disk."""
+        self._file.start()
         self._on_messages_queued = posted
         self._readers = ThreadPoolExecutor(_READERS, "quorate-reader")
         self._journal.start(self._start_writer)
@@ -100,7 +105,8 @@ class SqliteEngine:
         return self._journal.keeps_erased_text
 
     def check_connections(self, is_current: Work[bool]) -> None:
-        """There is nothing to check: the connections stay with the file that they opened."""
+        """Connections stay with the file that they opened, so this runs only when another program has written it."""
+        self._is_current = is_current
 
     def clock(self, link: DbConnection) -> datetime:  # noqa: ARG002 - only PostgreSQL needs the connection
         """Return the host's time, but never earlier than a time already returned or stored in the database."""
@@ -121,6 +127,7 @@ class SqliteEngine:
             return self._latest
 
     def _read[R](self, work: Work[R]) -> R:
+        self._file.read_version()  # A new connection to a missing file would create one, and delete its journal.
         pooled = self.read_only.raw_connection()
         connection: Any = pooled.driver_connection
         try:
@@ -152,9 +159,12 @@ class SqliteEngine:
         """
         batch, self._queue, posted = self._queue[:MAX_BATCH], self._queue[MAX_BATCH:], False
         try:
+            is_suspect = self._file.was_written_by_others
             self._write_connection = self._write_connection or self._connect()
             connection: Any = self._write_connection.driver_connection
             await self._begin(connection)
+            if is_suspect:
+                await self._on_disk(self._refuse_if_overwritten, connection)
             link, changes_before = self._wrap_connection(connection), connection.total_changes
             try:
                 outcomes = [_Outcome(job, job.work(link), None) for job in batch]
@@ -178,6 +188,15 @@ class SqliteEngine:
             resolve(job.future, value, failure)
         if posted:
             self._on_messages_queued()
+
+    def _refuse_if_overwritten(self, connection: Any) -> None:
+        """Tell a copy over the file from another program's checkpoint, which leaves it whole and current."""
+        with self._file.examining():
+            connection.execute("PRAGMA shrink_memory")  # The cached pages are from before the change.
+            link = DbConnection(connection, self.database.dialect, self._known)
+            if find_damage(connection, is_quick=True) or not self._is_current(link):
+                self._file.is_replaced = True
+                raise ReplacedError
 
     def _store_clock(self, link: DbConnection, *, has_written: bool) -> None:
         """Store the time with every change. Without one it is stored less often, because it alone costs a disk sync."""

@@ -12,6 +12,7 @@ from storage.database.failures import ForgetfulError
 _MAX_WAL_ATTEMPTS = 200
 _LASTING_ERRORS = ("SQLITE_FULL", "SQLITE_IOERR_WRITE", "SQLITE_IOERR_SHM", "SQLITE_READONLY_DIRECTORY")
 """Prefixes of the errors that a retry cannot fix, because the disk is full or not writable."""
+_DAMAGE_ERRORS = ("SQLITE_CORRUPT", "SQLITE_NOTADB")
 BUSY_TIMEOUT_MS = 2000
 _CACHED_STATEMENTS = 512
 _PRAGMAS = (
@@ -43,6 +44,17 @@ def open_database(url: str, *, read_only: bool = False) -> Database:
             connection.execute("PRAGMA query_only = ON")
 
     return database
+
+
+def find_damage(connection: sqlite3.Connection, *, is_quick: bool = False) -> str:
+    """Read the whole database, and return its first inconsistency or "". A quick check leaves out indexes' contents."""
+    try:
+        (result,) = connection.execute(f"PRAGMA {'quick' if is_quick else 'integrity'}_check(1)").fetchone()
+    except sqlite3.DatabaseError as error:
+        if not error.sqlite_errorname.startswith(_DAMAGE_ERRORS):
+            raise
+        return str(error)
+    return "" if result == "ok" else str(result)
 
 
 def _enable_wal(connection: sqlite3.Connection) -> None:
