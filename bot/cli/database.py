@@ -29,11 +29,12 @@ def require_database(database: str) -> None:
 
 @asynccontextmanager
 async def open_existing_store(database: str) -> AsyncIterator[Store]:
-    """Start a store on an existing database. Raises CommandError if there is none, or SchemaError."""
+    """Start a store on an existing database. Raises CommandError if there is none, SchemaError or OutdatedError."""
     require_database(database)
     store = open_store(database)
     try:
         await store.start()
+        await store.bookmarks.check(())
         yield store
     finally:
         await store.stop()

@@ -39,6 +39,8 @@ class ChannelBookmarks:
     client: AsyncWebClient
     _in_slack: dict[str, str] = field(default_factory=dict)
     """The last hash that was sent for each log, or that an edit is queued for."""
+    _unread: list[tuple[str, str]] = field(default_factory=list)
+    """The `(team, channel)` pairs that Slack could not give in time."""
 
     async def describe(self, message: OutboxMessage) -> dict[str, object]:
         """Return metadata to add to a message. Anyone in the workspace can read it, so it names no one and nothing."""
@@ -54,19 +56,25 @@ class ChannelBookmarks:
 
         A ruling or a refusal to sign may send only direct messages. The latest event stands for all the earlier ones.
         """
+        if self._unread:  # First, because an edit replaces its message's bookmark.
+            await self._check_channels(self._unread)
         bookmark = await self.bookmarks.advance()
         if bookmark is not None and self._in_slack.get(bookmark.origin) != bookmark.leaf:
             await self.bookmarks.queue_edit(bookmark)
             self._in_slack[bookmark.origin] = bookmark.leaf
 
     async def check(self) -> None:
-        """Raise OutdatedError if a recent message shows an event that the database lacks."""
-        channels = await self.bookmarks.list_active_channels(MAX_CHANNELS)
+        """Raise OutdatedError if a recent message shows an event that the database lacks. `catch_up` tries again."""
+        await self._check_channels(await self.bookmarks.list_active_channels(MAX_CHANNELS))
+
+    async def _check_channels(self, channels: list[tuple[str, str]]) -> None:
         pages = await asyncio.gather(*(_read_patiently(self.client, team, channel) for team, channel in channels))
-        await self.bookmarks.check(bookmark for page in pages for bookmark in page)
+        await self.bookmarks.check(bookmark for page in pages for bookmark in page or ())
+        self._unread = [channel for channel, page in zip(channels, pages, strict=True) if page is None]
 
 
-async def _read_patiently(client: AsyncWebClient, team: str, channel: str) -> list[Bookmark]:
+async def _read_patiently(client: AsyncWebClient, team: str, channel: str) -> list[Bookmark] | None:
+    """Return None if Slack's fault may pass."""
     TEAM.set(team)
     deadline = asyncio.get_running_loop().time() + READ_SECONDS
     while True:
@@ -77,15 +85,13 @@ async def _read_patiently(client: AsyncWebClient, team: str, channel: str) -> li
             return []
         except SlackApiError as error:
             trouble, pause = code_of(error), seconds_to_wait(error)
-            if meaning_of(error) not in _PASSING:
-                break
+            is_passing = meaning_of(error) in _PASSING
         except (SlackClientError, aiohttp.ClientError, TimeoutError) as error:
-            trouble, pause = type(error).__name__, 1.0
-        if asyncio.get_running_loop().time() + pause >= deadline:
-            break
+            trouble, pause, is_passing = type(error).__name__, 1.0, True
+        if not is_passing or asyncio.get_running_loop().time() + pause >= deadline:
+            log.warning("history cannot be read", team=team, error=trouble)
+            return None if is_passing else []
         await asyncio.sleep(pause)
-    log.warning("history cannot be read", team=team, error=trouble)
-    return []
 
 
 async def _read_channel(client: AsyncWebClient, channel: str) -> list[Bookmark]:

@@ -27,12 +27,17 @@ def prepare(machine, settings, program):
     installed.chmod(0o755)
 
 
-async def read_settings(machine, settings, command="doctor"):
+async def read_settings(machine, settings, command="export"):
     prepare(machine, settings, "env -0")
     variables = dict(entry.split("=", 1) for entry in (await machine.run("quorate", command)).split("\0") if entry)
     assert variables["PWD"] == str(machine.source)
     names = ("SMTP_URL", "MAIL_FROM", "QUORATE_KEY", "DATABASE_URL")
     return {name.lower(): variables[name] for name in names if name in variables}
+
+
+async def test_the_doctor_runs_in_the_folder_that_has_the_services_bookmark(machine):
+    prepare(machine, "", "pwd")
+    assert (await machine.run("quorate", "doctor")).strip() == machine.relocate("/var/lib/quorate")
 
 
 async def test_values_are_not_read_as_shell_code(machine):

@@ -4,6 +4,7 @@ import asyncio
 import json
 import shutil
 import sqlite3
+import subprocess
 from contextlib import AsyncExitStack, closing
 from dataclasses import dataclass
 from datetime import timedelta
@@ -14,10 +15,11 @@ from sqlalchemy import make_url
 from structlog.testing import capture_logs
 
 from bot.app import Quorate
+from bot.cli.doctor.records import read_records
 from bot.delivery import channel_bookmarks
 from bot.demo.app import list_demo_routes
 from bot.jobs import scheduler
-from storage.database.failures import CorruptError, OutdatedError
+from storage.database.failures import DamagedError, NotStoredError, OutdatedError, ReplacedError
 from storage.facts import Act
 from tests.support.clock import read_now
 from tests.support.databases import copy_of, new_database, sqlite_url
@@ -99,8 +101,9 @@ async def test_a_snapshot_of_the_whole_machine_is_refused_until_it_is_put_on_hol
     assert "6 of 12 have voted" in shown(site.workspace.card())
     with pytest.raises(OutdatedError):
         await site.start(snapshot, history=False)
-    for command in ("file", "registers"), ("publish",):
-        assert await quorate(*command, "--out", site.folder / "out", "--body", "cluster", "--database", snapshot) == 2
+    out = "--out", site.folder / "out"
+    for command in ("file", "registers", *out), ("publish", *out), ("export", *out), ("verify",):
+        assert await quorate(*command, "--body", "cluster", "--database", snapshot) == 2
         assert "it is an older copy" in capsys.readouterr().err
 
     await finish_restore(snapshot, site.folder)
@@ -120,6 +123,14 @@ async def test_a_snapshot_of_the_database_alone_is_refused_without_asking_slack(
     assert site.held_teams(snapshot) == [site.team]
     await site.start(snapshot, folder=site.folder)
     await site.workspace.told("U0DENTAL", "Vote again if a vote is started again")
+
+
+async def test_the_doctor_finds_a_snapshot_before_the_server_has_started_on_it(site, monkeypatch):
+    snapshot = await site.lose_a_vote(folder=site.folder)
+    monkeypatch.chdir(site.folder)
+
+    assert "older copy" not in str((await read_records(site.url)).remarks)
+    assert "older copy" in str((await read_records(snapshot)).remarks)
 
 
 async def test_a_change_that_shows_in_no_channel_is_bookmarked_by_one_edit_of_no_words(site, monkeypatch):
@@ -186,7 +197,7 @@ async def test_an_old_file_with_the_journal_that_a_crash_left_is_refused(site):
     shutil.copy(f"{site.url.removeprefix('sqlite:///')}-wal", f"{snapshot.removeprefix('sqlite:///')}-wal")
     await site.stop()
 
-    with pytest.raises(CorruptError):
+    with pytest.raises(DamagedError):
         await site.start(snapshot, history=False)
 
 
@@ -289,6 +300,37 @@ async def test_voting_starts_if_slacks_history_stays_down(site, monkeypatch):
 
 
 @on_sqlite
+@pytest.mark.provokes("database out of date", "incident", "sweep")
+async def test_a_snapshot_is_found_once_slacks_history_is_back(site, monkeypatch):
+    snapshot = await site.lose_a_vote()
+    monkeypatch.setattr(channel_bookmarks, "READ_SECONDS", 0.5)
+    monkeypatch.setattr(scheduler, "BOOKMARK_EDIT_INTERVAL", timedelta(seconds=0.1))
+    site.slack.weather.add(kind="server_error", method="conversations.history")
+    await site.start(snapshot, folder=site.folder)
+    assert not site.demo.bot.store.bookmarks.is_outdated
+
+    site.slack.weather.clear()
+
+    await until(lambda: site.demo.bot.store.bookmarks.is_outdated, "the snapshot to be found")
+    await site.stop()
+    with pytest.raises(OutdatedError):
+        await site.start(snapshot, history=False)
+
+
+@on_sqlite
+async def test_the_channels_that_are_read_are_the_most_recently_active(site):
+    store, database = site.demo.bot.store, Database(site.url, site.folder)
+    bodies = database.rows("bodies", "id", "channel")
+    assert len({body["channel"] for body in bodies}) > 2
+
+    for body in bodies * 2:
+        await store.run(
+            lambda tx, _, at=body["id"]: tx.log(at, "slack:disclosure:withheld", {}), Command(act("U0GP", site.team))
+        )
+        assert await store.bookmarks.list_active_channels(1) == [(site.team, body["channel"])]
+
+
+@on_sqlite
 async def test_voting_goes_on_if_the_bookmark_is_empty_or_cannot_be_saved(site):
     await site.take_snapshot(folder=site.folder)
     await site.stop()
@@ -337,6 +379,69 @@ async def test_a_running_server_stops_using_a_database_that_is_restored_under_it
     await site.stop()
     with pytest.raises(OutdatedError):
         await site.start(site.url, history=False)
+
+
+def locate(url, folder):
+    return folder / make_url(url).database
+
+
+async def run_program(*command):
+    """Closing the database's file in this process would release SQLite's locks on it."""
+    await asyncio.to_thread(subprocess.run, command, check=True)
+
+
+@on_sqlite
+@pytest.mark.provokes("database out of date", "incident", "sweep")
+@pytest.mark.parametrize("program", ["mv", "cp", "rm"])
+async def test_a_running_server_takes_no_vote_once_its_file_is_replaced(site, program):
+    snapshot = await site.take_snapshot(folder=site.folder)
+    await site.cast_sixth_vote()
+    await start_vote(site.demo.bot.store, "Roof repairs", site.team)
+    await site.take_snapshot(folder=site.folder)
+    (decision,) = Database(snapshot, site.folder).rows("decisions", "id")
+    old, file = locate(snapshot, site.folder), locate(site.url, site.folder)
+
+    await run_program(program, *([file] if program == "rm" else [old, file]))
+
+    with pytest.raises(NotStoredError, match=r"moved, deleted or overwritten|older copy"):
+        await vote(site.demo.bot.store, "U0PHARMACY", decision["id"], site.team)
+    with pytest.raises((ReplacedError, OutdatedError)):
+        await site.demo.bot.store.bodies()
+    assert file.exists() is (program != "rm")
+
+
+@on_sqlite
+@pytest.mark.provokes("database out of date", "incident", "sweep")
+async def test_a_file_that_was_moved_away_is_whole_when_it_is_put_back(site):
+    await site.take_snapshot(folder=site.folder)
+    await site.cast_sixth_vote()
+    file = locate(site.url, site.folder)
+
+    with capture_logs() as lines:
+        moved = file.rename(site.folder / "elsewhere.db")
+        await until(lambda: "was moved, deleted" in str([line.get("advice") for line in lines]), "the advice")
+    await site.stop()
+    moved.rename(file)
+
+    await site.start(site.url, folder=site.folder)
+    await site.workspace.tap("U0PHARMACY", "vote.for")
+    await site.workspace.card_says("7 of 12 have voted")
+
+
+@on_sqlite
+async def test_another_programs_checkpoint_stops_no_vote(site):
+    await site.take_snapshot(folder=site.folder)
+    await site.cast_sixth_vote()
+    file = locate(site.url, site.folder)
+    before = file.stat().st_mtime_ns
+
+    with closing(sqlite3.connect(file)) as other:
+        await asyncio.sleep(0.02)  # File times are coarse.
+        other.execute("PRAGMA wal_checkpoint(PASSIVE)")
+
+    assert file.stat().st_mtime_ns > before
+    await site.workspace.tap("U0PHARMACY", "vote.for")
+    await site.workspace.card_says("7 of 12 have voted")
 
 
 def replace_database(url, snapshot):

@@ -23,7 +23,7 @@ call-notice-needs-consent = Rhybudd byr yw hynny{ $cited }. Heb ddigon o gydsyni
 call-past-consent = Pwy a gytunodd i rybudd byr?
     .hint = Bydd y cofnodion yn eu henwi.
 agenda-status-past = Wedi’i gynnal eisoes
-minute-outside-notice = Rhoddwyd rhybudd o’r cyfarfod ar { $day }.
+minute-outside-notice = Rhoddwyd rhybudd o’r cyfarfod ar { MEDDAL($day) }.
 finding-meeting-before-set-up = Dewiswch { $earliest } neu’n hwyrach. Nid oedd y pwyllgor yn Quorate cyn hynny, felly mewnforiwch ei benderfyniadau cynharach
 finding-meeting-kind-newer = Dewiswch fath arall o gyfarfod. Nid oedd y math hwn yn eich rheolau ar y dyddiad hwnnw
 finding-meeting-entered-already = Dewiswch ddyddiad arall. Mae’r cyfarfod hwn yn Quorate eisoes, felly cofnodwch hwnnw
@@ -44,7 +44,7 @@ agenda-outside-minutes = Cofnodion i’w cymeradwyo nad ydynt yn Quorate
     .hint = Dyddiad y cyfarfod y maent yn ei gofnodi.
 console-minutes-outside = Cymeradwywyd, ond nid drafft Quorate
     .gloss = Ar gyfer cofnodion a ddosbarthwyd y tu allan i Quorate
-minute-to-approve-outside = cymeradwyo cofnodion y cyfarfod ar { $day }, fel y’u dosbarthwyd, yn gofnod cywir.
+minute-to-approve-outside = cymeradwyo cofnodion y cyfarfod ar { MEDDAL($day) }, fel y’u dosbarthwyd, yn gofnod cywir.
 minute-approved-outside = Nid y drafft hwn yw’r testun a gymeradwywyd. Cymeradwywyd cofnodion a ddosbarthwyd y tu allan i Quorate { MEDDAL($day) }.
 finding-minutes-date-late = Dewiswch ddyddiad yn y gorffennol, cyn diwrnod y cyfarfod hwn
 finding-minutes-not-here = Nid yw rhybudd y cyfarfod hwn yn caniatáu iddo gymeradwyo cofnodion
@@ -56,10 +56,10 @@ finding-minutes-known = Mae’r cyfarfod hwnnw yn Quorate, ac ychwanegir ei gofn
 
 write-up-unconfirmed-done = Wedi’i gofnodi. Gofynnir i ail berson ei gadarnhau.
 write-up-intro = { $count ->
-    [one] Cofnododd { $who } hyn ar gyfer y cyfarfod ar { $date }. Nid yw’n derfynol nes i chi ei gadarnhau.
-   *[other] Cofnodwyd y rhain ar gyfer y cyfarfod ar { $date }. Nid ydynt yn derfynol nes i chi eu cadarnhau.
+    [one] Cofnododd { $who } hyn ar gyfer y cyfarfod ar { MEDDAL($date) }. Nid yw’n derfynol nes i chi ei gadarnhau.
+   *[other] Cofnodwyd y rhain ar gyfer y cyfarfod ar { MEDDAL($date) }. Nid ydynt yn derfynol nes i chi eu cadarnhau.
 }
-entry-outside-notice = Rhoddwyd rhybudd y tu allan i Quorate ar { $date }.
+entry-outside-notice = Rhoddwyd rhybudd y tu allan i Quorate ar { MEDDAL($date) }.
 write-up-ratified = Cadarnhawyd
 write-up-not-ratified = Heb ei gadarnhau
 write-up-present = { $count } yn bresennol
@@ -77,7 +77,7 @@ write-up-refused-effect = { $what ->
     [outside-minutes] Nid yw’r cofnodion cynharach wedi’u cymeradwyo. Cofnodwch y canlyniad eto, yn y cyfarfod hwn neu’r nesaf.
    *[other] Mae’r penderfyniad yn dal i aros i gael ei gadarnhau. Cofnodwch y canlyniad eto, yn y cyfarfod hwn neu’r nesaf.
 }
-duty-write-up-confirmation = Cadarnhau cofnod y cyfarfod ar { $date }
+duty-write-up-confirmation = Cadarnhau cofnod y cyfarfod ar { MEDDAL($date) }
 step-confirm-answer = { $what ->
     [ratified] Ail berson i dystio bod y cyfarfod wedi cadarnhau hyn
    *[other] Ail berson i dystio bod y cyfarfod wedi gwrthod cadarnhau hyn
