@@ -62,7 +62,10 @@ def _drop_invitation(paper: Paper) -> Paper:
 
 def change_approval_date(paper: Paper, brief: MeetingBrief) -> Paper:
     """Return approved minutes with the date of the approval that now stands, and otherwise as they were."""
-    paper, approval = _date_approval(paper, brief)
+    return _replace_approval(*_date_approval(paper, brief))
+
+
+def _replace_approval(paper: Paper, approval: Para) -> Paper:
     words, pairs = get_words_of(paper), list(enumerate(pairwise(paper.parts)))
     places = {at for at, (part, following) in pairs if _is_signature(following) and not _is_signature(part)}
     if not places:  # Approved minutes in the first layout have no lines to sign on.
@@ -165,7 +168,8 @@ def _add_approval_note(paper: Paper, brief: MeetingBrief, stored: ReadersCopy, w
     else:
         return paper
     if sitting.minutes is MinutesState.APPROVED and not sitting.has_approved_text:
-        paper = _replace_status(paper, words.say("stored-minutes-not-approved"))
+        status = words.say("stored-minutes-not-approved")
+        paper = _replace_approval(_replace_status(paper, status), Para(runs=runs(f"{status}.", words)))
     return replace(paper, parts=(Para(runs=runs(note, words), look="note"), *paper.parts))
 
 

@@ -419,7 +419,7 @@ async def test_an_approval_of_outside_minutes_never_approves_quorates_text(world
     minutes = await read_minutes(world, first)
     assert "outside Quorate were approved on Thursday 14 January 2027" in minutes
     assert "Not validly approved" in minutes
-    assert "These minutes were approved on Thursday 14 January" not in minutes
+    assert "These minutes were approved on" not in minutes
     assert "as circulated" in await read_minutes(world, second)
     assert "as circulated" not in await read_minutes(world, third)
     refused(await release(world, first), "minutes-not-approved")
