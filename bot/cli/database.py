@@ -2,13 +2,15 @@
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Collection
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, TextIO
 
 from sqlalchemy import make_url
 
 from bot.cli.options import CommandError
+from bot.runtime.bookmark_file import BookmarkFile
+from bot.runtime.settings import SettingsError, read_database_url
 from bot.services.consequences import open_store
 from bot.text import words
 from storage.store import Store
@@ -34,10 +36,24 @@ async def open_existing_store(database: str) -> AsyncIterator[Store]:
     store = open_store(database)
     try:
         await store.start()
-        await store.bookmarks.check(())
+        await refuse_older_copy(store, database)
         yield store
     finally:
         await store.stop()
+
+
+async def refuse_older_copy(store: Store, database: str) -> None:
+    """Raise OutdatedError if this is known to be an older copy, or is the server's database and behind its bookmark.
+
+    Another database, such as a backup, can be old. By default the server works in the SQLite file's folder.
+    """
+    await store.bookmarks.check(())
+    with suppress(SettingsError):
+        if database == read_database_url():
+            url = make_url(database)
+            beside = [Path(str(url.database)).parent] if url.get_backend_name() == "sqlite" else []
+            for folder in (Path.cwd(), *beside):
+                await BookmarkFile(store.bookmarks, folder).check()
 
 
 def run_with_store(database: str, work: Callable[[Store], Awaitable[int]], err: TextIO) -> int:

@@ -33,7 +33,7 @@ from storage.database.dumping import is_dump, load
 from storage.database.failures import DamagedError, DumpError, InUseError
 from storage.database.replacing import stage_replacement
 from storage.database.schema import refuse_newer
-from storage.database.sqlite_file import find_damage
+from storage.database.sqlite_file import find_damage, refuse_orphaned_journal
 from storage.snapshot import Snapshot, connect_read_only, open_snapshot, read_sqlite
 
 JOURNAL_SUFFIXES = ("-wal", "-shm", "-journal")
@@ -266,6 +266,8 @@ def _report(work: Callable[[], list[str]], out: TextIO, err: TextIO) -> int:
 
 def _restore_file(backup: Path, target: Path, replaced: Sequence[str]) -> list[str]:
     check_backup(backup, target)
+    if replaced:  # If it is the file that was here, it lacks what its journal has.
+        refuse_orphaned_journal(target)
     with TemporaryDirectory(prefix=f".{target.name}.", dir=target.parent) as folder:
         staged = Path(folder) / "restored.db"
         url = _build_sqlite_url(staged)

@@ -127,7 +127,7 @@ class SqliteEngine:
             return self._latest
 
     def _read[R](self, work: Work[R]) -> R:
-        self._file.read_version()  # A new connection to a missing file would create one, and delete its journal.
+        self._file.read_version()  # Raises if the file was replaced.
         pooled = self.read_only.raw_connection()
         connection: Any = pooled.driver_connection
         try:

@@ -2,12 +2,13 @@
 
 import sqlite3
 import time
+from pathlib import Path
 from typing import Any
 
 from sqlalchemy import Engine as Database
 from sqlalchemy import create_engine, event, make_url
 
-from storage.database.failures import ForgetfulError
+from storage.database.failures import DamagedError, ForgetfulError
 
 _MAX_WAL_ATTEMPTS = 200
 _LASTING_ERRORS = ("SQLITE_FULL", "SQLITE_IOERR_WRITE", "SQLITE_IOERR_SHM", "SQLITE_READONLY_DIRECTORY")
@@ -34,6 +35,10 @@ def open_database(url: str, *, read_only: bool = False) -> Database:
     options = {"isolation_level": None, "check_same_thread": False, "cached_statements": _CACHED_STATEMENTS}
     database = create_engine(url, connect_args=options, pool_size=4)
 
+    @event.listens_for(database, "do_connect")
+    def _check_journal(*_: Any) -> None:
+        refuse_orphaned_journal(Path(str(database.url.database)))
+
     @event.listens_for(database, "connect")
     def _prepare(connection: Any, _record: Any) -> None:
         connection.execute(f"PRAGMA busy_timeout = {BUSY_TIMEOUT_MS}")
@@ -44,6 +49,20 @@ def open_database(url: str, *, read_only: bool = False) -> Database:
             connection.execute("PRAGMA query_only = ON")
 
     return database
+
+
+def refuse_orphaned_journal(file: Path) -> None:
+    """Raise DamagedError if only the journal is left. SQLite would delete it, with the latest commits."""
+    journal = file.with_name(f"{file.name}-wal")
+    if _has_content(journal) and not _has_content(file):
+        raise DamagedError(
+            f"{file.absolute()} is missing, and its latest changes are in {journal.name}. Put the file back beside it. "
+            "If the file is lost, restore a backup (see docs/administration/restoring.md)."
+        )
+
+
+def _has_content(file: Path) -> bool:
+    return file.is_file() and file.stat().st_size > 0
 
 
 def find_damage(connection: sqlite3.Connection, *, is_quick: bool = False) -> str:

@@ -16,6 +16,8 @@ from structlog.testing import capture_logs
 
 from bot.app import Quorate
 from bot.cli.doctor.records import read_records
+from bot.cli.doctor.remarks import has_trouble
+from bot.cli.doctor.storage import check_database
 from bot.delivery import channel_bookmarks
 from bot.demo.app import list_demo_routes
 from bot.jobs import scheduler
@@ -129,8 +131,21 @@ async def test_the_doctor_finds_a_snapshot_before_the_server_has_started_on_it(s
     snapshot = await site.lose_a_vote(folder=site.folder)
     monkeypatch.chdir(site.folder)
 
-    assert "older copy" not in str((await read_records(site.url)).remarks)
-    assert "older copy" in str((await read_records(snapshot)).remarks)
+    for url, is_older in (site.url, False), (snapshot, True):
+        monkeypatch.setenv("DATABASE_URL", url)
+        assert ("older copy" in str((await read_records(url)).remarks)) is is_older
+
+
+@on_sqlite
+async def test_a_command_refuses_a_snapshot_as_the_servers_database_but_not_as_a_backup(site, monkeypatch, capsys):
+    snapshot = await site.lose_a_vote(folder=site.folder)
+    assert locate(snapshot, site.folder).parent == site.folder
+    monkeypatch.setenv("DATABASE_URL", site.url)
+    assert await quorate("verify") == await quorate("verify", "--database", snapshot) == 0
+
+    monkeypatch.setenv("DATABASE_URL", snapshot)
+    assert await quorate("export", "--out", site.folder / "out") == 2
+    assert "it is an older copy" in capsys.readouterr().err
 
 
 async def test_a_change_that_shows_in_no_channel_is_bookmarked_by_one_edit_of_no_words(site, monkeypatch):
@@ -412,7 +427,8 @@ async def test_a_running_server_takes_no_vote_once_its_file_is_replaced(site, pr
 
 @on_sqlite
 @pytest.mark.provokes("database out of date", "incident", "sweep")
-async def test_a_file_that_was_moved_away_is_whole_when_it_is_put_back(site):
+async def test_a_file_that_was_moved_away_is_whole_when_it_is_put_back(site, capsys):
+    backup = locate(await site.take_snapshot(), site.folder)
     await site.take_snapshot(folder=site.folder)
     await site.cast_sixth_vote()
     file = locate(site.url, site.folder)
@@ -421,6 +437,11 @@ async def test_a_file_that_was_moved_away_is_whole_when_it_is_put_back(site):
         moved = file.rename(site.folder / "elsewhere.db")
         await until(lambda: "was moved, deleted" in str([line.get("advice") for line in lines]), "the advice")
     await site.stop()
+    with pytest.raises(DamagedError, match="Put the file back"):
+        await site.start(site.url, folder=site.folder)
+    assert has_trouble(check_database(site.url).remarks)
+    assert await quorate("restore", backup, "--replaced", f"sqlite:///{moved}", "--database", site.url) == 2
+    assert "Put the file back" in capsys.readouterr().err
     moved.rename(file)
 
     await site.start(site.url, folder=site.folder)

@@ -2,13 +2,12 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from pathlib import Path
 
+from bot.cli.database import refuse_older_copy
 from bot.cli.doctor.mail import check_waiting_emails
 from bot.cli.doctor.remarks import Remark, note, trouble
 from bot.cli.doctor.storage import check_backup_age
 from bot.delivery.slack_client import in_plain_words
-from bot.runtime.bookmark_file import BookmarkFile
 from bot.services.consequences import open_store
 from bot.services.registers.release_checks import (
     Cause,
@@ -148,7 +147,7 @@ async def read_records(database: str, team: str = "") -> Records:
         await store.start()
         await store.refuse_damaged()
         await store.refuse_unfinished_restore()
-        await BookmarkFile(store.bookmarks, Path.cwd()).check()
+        await refuse_older_copy(store, database)
         bodies = tuple(body for body in await store.bodies() if team in ("", body.team))
         remarks = (
             check_backup_age(await store.last_backup_at(), await store.now()),

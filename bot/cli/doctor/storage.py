@@ -13,6 +13,7 @@ from bot.runtime.clock import Clock
 from storage.database.care import DatabaseHealth, inspect_database
 from storage.database.disk import MIN_FREE_BYTES, get_free_bytes
 from storage.database.failures import NewerSchemaError
+from storage.database.sqlite_file import refuse_orphaned_journal
 
 APART = timedelta(seconds=30)
 """Clocks further apart than this make times in messages look wrong."""
@@ -39,6 +40,7 @@ def check_database(url: str) -> DatabaseReport:
     sqlite, file = make_url(url).get_backend_name() == "sqlite", Path(str(make_url(url).database))
     try:
         if sqlite and (not file.exists() or file.stat().st_size == 0):
+            refuse_orphaned_journal(file)
             advice = "`quorate serve` creates it. If Quorate has run before, check DATABASE_URL and the working folder."
             return DatabaseReport([note(f"There is no database yet at {file.absolute()}.", advice)])
         state = inspect_database(url)
