@@ -14,7 +14,7 @@ NEVER_AWAY = {
     "on a terminal, or about a file of terms": "adopt-* interview-terminal.next lint-* problem-* publish-not-yet"
     " finding-earlier-unconfirmed",
     "in answer to a typed command": "help* button-help-all move-which move-not-here moved-done finding-which-decision.next"
-    " move-unconfirmed move-purpose move-a-meeting"
+    " move-unconfirmed move-purpose move-a-meeting file-name-decision"
     " finding-decision-elsewhere* finding-no-decision-here.next finding-none-closed-here.next"
     " finding-practice-elsewhere* language-channel link-how link-done",
     "posted only in the channel": "body-live body-moved channel-back",
