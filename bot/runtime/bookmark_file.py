@@ -47,6 +47,7 @@ class BookmarkFile:
                 log.error("database out of date", advice=f"Stop Quorate. The database cannot be used: {error}")  # noqa: TRY400
             self._has_reported = True
             return
+        self._has_reported = False
         if self.folder is None or bookmark is None or bookmark == self._written:
             return
         try:

@@ -11,13 +11,13 @@ from storage.database.failures import ReplacedError
 
 
 class FileWatch:
-    """Once the file has proved to be replaced it stays so, even if it is put back."""
+    """A file that was moved can be used again once it is back, as after a remount. One that was overwritten cannot."""
 
     def __init__(self, file: Path) -> None:
         self._file = file.absolute()
         self._inode: int | None = None
         self._trusted: tuple[int, int] | None = None
-        self.is_replaced = False
+        self.is_overwritten = False
 
     def start(self) -> None:
         self._inode = self._file.stat().st_ino
@@ -28,10 +28,8 @@ class FileWatch:
         try:
             status = self._file.stat()
         except FileNotFoundError:
-            self.is_replaced = True
             raise ReplacedError from None
-        if self.is_replaced or status.st_ino != self._inode:
-            self.is_replaced = True
+        if self.is_overwritten or status.st_ino != self._inode:
             raise ReplacedError
         return status.st_mtime_ns, status.st_size
 

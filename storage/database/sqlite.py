@@ -195,7 +195,7 @@ class SqliteEngine:
             connection.execute("PRAGMA shrink_memory")  # The cached pages are from before the change.
             link = DbConnection(connection, self.database.dialect, self._known)
             if find_damage(connection, is_quick=True) or not self._is_current(link):
-                self._file.is_replaced = True
+                self._file.is_overwritten = True
                 raise ReplacedError
 
     def _store_clock(self, link: DbConnection, *, has_written: bool) -> None:
