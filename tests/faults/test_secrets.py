@@ -21,7 +21,6 @@ from tests.support.faults.bot_process import free_port
 from tests.support.faults.slack_requests import form, signed, tap
 from tests.support.waiting import TIMEOUT_SECONDS
 
-ROOT = Path(__file__).parent.parent.parent
 CANARY = "c4nary"
 SECRET = f"{CANARY}-signing-secret"
 
@@ -97,7 +96,7 @@ async def test_no_secret_is_found_anywhere_after_a_bad_day(tmp_path, kind):
         "DATABASE_URL": url.replace("postgres@", f"postgres:{CANARY}-password@"),
     }  # fmt: skip
     process = subprocess.Popen(  # noqa: ASYNC220  it lives as long as the test
-        [sys.executable, "-m", "bot", "serve"], cwd=ROOT, env=environment_of(tmp_path, **settings),
+        [sys.executable, "-m", "bot", "serve"], cwd=tmp_path, env=environment_of(tmp_path, **settings),
         stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
     )  # fmt: skip
     try:
