@@ -13,6 +13,7 @@ from bot.runtime.bookmark_file import BookmarkFile
 from bot.runtime.settings import SettingsError, read_database_url
 from bot.services.consequences import open_store
 from bot.text import words
+from storage.database.sqlite_file import refuse_orphaned_journal
 from storage.store import Store
 
 if TYPE_CHECKING:
@@ -26,6 +27,7 @@ def require_database(database: str) -> None:
     url = make_url(database)
     file = Path(url.database or "")
     if url.get_backend_name() == "sqlite" and not (file.is_file() and file.stat().st_size):
+        refuse_orphaned_journal(file)
         raise CommandError(words().say("database-missing", file=str(file.absolute())))
 
 

@@ -440,8 +440,9 @@ async def test_a_file_that_was_moved_away_is_whole_when_it_is_put_back(site, cap
     with pytest.raises(DamagedError, match="Put the file back"):
         await site.start(site.url, folder=site.folder)
     assert has_trouble(check_database(site.url).remarks)
-    assert await quorate("restore", backup, "--replaced", f"sqlite:///{moved}", "--database", site.url) == 2
-    assert "Put the file back" in capsys.readouterr().err
+    for command in ("verify",), ("restore", backup, "--replaced", f"sqlite:///{moved}"):
+        assert await quorate(*command, "--database", site.url) == 2
+        assert "Put the file back" in capsys.readouterr().err
     moved.rename(file)
 
     await site.start(site.url, folder=site.folder)
