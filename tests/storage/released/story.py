@@ -1,4 +1,4 @@
-"""Ten days of thirteen bodies. The story fills every table and ends with unfinished business."""
+"""Ten days of fourteen bodies. The story fills every table and ends with unfinished business."""
 
 from contextlib import contextmanager
 from dataclasses import dataclass, field
@@ -24,6 +24,7 @@ from tests.storage.released import (
     meeting,
     moor,
     papers,
+    ridge,
     valley,
     voting,
     workspaces,
@@ -92,13 +93,13 @@ async def play(world):
     coast_business = await coast.begin(world)
     fen_business = await fen.begin(world)
     heath_business = await heath.begin(world)
+    ridge_business = await ridge.begin(world)
 
-    await play_second_day(world)
-    await world.goes_to(meeting.PARTNERS_MET)
-    await meeting.copy(world, partners)
+    await play_second_day(world, partners)
 
     await world.goes_to(DEADLINE)
     await world.do(sign, Sign, SIGNATORY, decision=clinic, signed=True)
+    await ridge.follow_up_votes(world, *ridge_business)
     with world.within(harbour_body):
         await harbour.follow_up_vote(world, ramp, next_year)
     with world.within(valley_body):
@@ -116,6 +117,7 @@ async def play(world):
     await coast.finish(world, *coast_business)
     await fen.finish(world, *fen_business)
     await heath.finish(world, *heath_business)
+    await ridge.finish(world, *ridge_business)
 
     with world.within(valley_body):
         await world.goes_to(valley.SECOND_MEETING)
@@ -125,9 +127,8 @@ async def play(world):
         await valley.amend_vote(world)
         await valley.remind_voters(world, put_again)
     await heath.leave_votes_open(world, heath_business[0])
-    await meeting.group_sits(world, group)
-    await stop(world)
-    world.can_ask = True
+    await ridge.leave_votes_open(world, *ridge_business)
+    await stop(world, group)
 
 
 async def set_up(world):
@@ -139,12 +140,14 @@ async def set_up(world):
     await voting.name_others(world)
 
 
-async def play_second_day(world):
+async def play_second_day(world, partners):
     await world.goes_to(TOMORROW)
     await founding.confirm(world)
     await voting.hurry(world)
     await voting.leave_open(world)
     await voting.talk(world)
+    await world.goes_to(meeting.PARTNERS_MET)
+    await meeting.copy(world, partners)
 
 
 async def hold_cluster_meeting(world, held, room, clinic):
@@ -162,11 +165,13 @@ async def play_hall(world):
     await hall.use_web_pages(world)
 
 
-async def stop(world):
-    """End during a practice vote and an installation, with messages queued, in flight, postponed and dead."""
+async def stop(world, group):
+    """End during a meeting, a practice and an installation, with messages queued, in flight, postponed and dead."""
+    await meeting.group_sits(world, group)
     await world.do(begin_practice, BeginPractice, PEOPLE["lead"], channel=CHANNEL)
     await papers.request_file(world)
     await workspaces.start_installing(world)
     _in_flight, postponed, undeliverable = await world.store.claim(3, world.now, 30)
     assert await world.store.postpone(postponed, world.now + timedelta(minutes=1), "ratelimited", unsent=True)
     assert await world.store.dead_letter(undeliverable, "user_not_found")
+    world.can_ask = True

@@ -9,7 +9,7 @@ from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from bot.services.agenda.adding_items import BringToMeeting, LeaveOut, bring_to_meeting, leave_out
 from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
-from bot.services.agenda.papers import AddPaper, SendPapers, add_paper, send_papers
+from bot.services.agenda.papers import AddPaper, add_paper
 from bot.services.alternates.at_meetings import AnswerReturn, AskToReturn, answer_return, ask_to_return
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
@@ -159,7 +159,6 @@ async def prepare_meetings(world):
     await world.do(leave_out, LeaveOut, LEAD, item=biscuits)
     for seat in ("lead", "development-manager"):
         await agree(world, first, seat)
-    await world.do(send_papers, SendPapers, SECRETARY, meeting=first)
     await world.do(invite_guest, InviteGuest, LEAD, meeting=first, name="Sample Guest")
     await world.do(stand_down, StandDown, LEAD, meeting=cancelled, reason="No room")
     await world.do(name_stand_in, NameStandIn, LEAD, meeting=ahead, person=NURSE)
