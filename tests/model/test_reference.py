@@ -22,11 +22,13 @@ def test_the_model_counts_as_the_worked_cases_do(committee, case):
     deputies = case.get("alternates", {})
     not_notified = {seat for seat, deputy in deputies.items() if not deputy["notified"]}
     votes = {seat: choice for seat, choice in case.get("ballots", {}).items() if seat not in not_notified}
+    instructed = {seat: proxy["instruct"] for seat, proxy in case.get("proxies", {}).items() if "instruct" in proxy}
+    votes |= {seat: choice for seat, choice in instructed.items() if seat in deputies and seat in votes}
     roll = Roll(
         in_post=set(committee.seats) - set(case.get("vacant", ())),
         present={*case.get("present", ()), *votes, *deputies} - not_notified,
         votes=votes,
-        proxies={seat: proxy["instruct"] for seat, proxy in case.get("proxies", {}).items()},
+        proxies=instructed,
         recused=set(case.get("conflicts", ())),
         without_authority=set(case.get("lacks_authority", ())),
     )
