@@ -7,7 +7,10 @@ export PYTHONDONTWRITEBYTECODE :=
 # The seconds that one test may take. Its worker is then ended, because an event loop could swallow an exception.
 TIME_LIMIT = 1800
 test-long test-all coverage: TIME_LIMIT = 21600
-PYTEST = $(BIN)/python -m pytest --dist worksteal -o faulthandler_timeout=$(TIME_LIMIT) -o faulthandler_exit_on_timeout=true
+# Each test opens new databases, and SQLite allocates many small blocks to compile their statements. So let glibc keep
+# freed memory for reuse, in huge pages. Other C libraries ignore this.
+MALLOC = glibc.malloc.tcache_count=4000:glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864:glibc.malloc.trim_threshold=268435456
+PYTEST = GLIBC_TUNABLES=$(MALLOC) $(BIN)/python -m pytest --dist worksteal -o faulthandler_timeout=$(TIME_LIMIT) -o faulthandler_exit_on_timeout=true
 # Each worker collects every test and builds its own databases, so more pay off only in the slower tiers, where tests wait.
 QUICK_WORKERS = 2
 WORKERS = 4

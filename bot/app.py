@@ -130,7 +130,10 @@ class Quorate:
         await bookmark.update()
         self._on_stop(CLOSE_SECONDS, _update_briefly, bookmark)
         oauth = self._slack.door
-        self.bolt = create_bolt_app(context, None if oauth is None else oauth.flow)
+        secret = self.settings.slack_signing_secret
+        self.bolt = create_bolt_app(
+            context, secret.get_secret_value() if secret else "", None if oauth is None else oauth.flow
+        )
         self._on_stop(FINISH_SECONDS, context.vote_screens.stop)
         self._on_stop(FINISH_SECONDS, context.wait_for_background_tasks)
         delivering = asyncio.create_task(self.delivery.run())
@@ -197,8 +200,7 @@ class Quorate:
     async def _listen(self, context: HandlerContext) -> None:
         site = web.Application(client_max_size=MAX_BYTES * 2, middlewares=[log_incidents])
         if self.settings.slack_signing_secret is not None:
-            secret = self.settings.slack_signing_secret.get_secret_value()
-            site.add_routes(SlackRoutes(secret, self._dispatch, self.metrics.acknowledged).routes())
+            site.add_routes(SlackRoutes(self._dispatch, self.metrics.acknowledged).routes())
         if self._slack.door is not None:
             site.add_routes(self._slack.door.routes())
         site.add_routes(FeedRoutes(self.store).routes())

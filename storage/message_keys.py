@@ -111,6 +111,10 @@ def name_address_check(body: str, person: str) -> str:
     return f"{body}:{person}"
 
 
+def name_task(body: str, task: str) -> str:
+    return f"{body}:{task}"
+
+
 def name_over_limit(nomination: str) -> str:
     return f"{nomination}:over-limit"
 

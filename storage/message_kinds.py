@@ -46,6 +46,7 @@ TABLE: tuple[Told, ...] = (
                 Privacy.SAFE_IN_CHANNEL,
                 Sending.LINKS_TO_CARD,
                 Request.VOTE,
+                Request.STANDING,
                 Request.PUTS_PROPOSAL,
                 Request.REPEATED_IN_FULL,
                 section="opening",
@@ -96,6 +97,7 @@ TABLE: tuple[Told, ...] = (
                 Mail.NEVER,
                 Privacy.PUBLIC,
                 Request.VOTE,
+                Request.STANDING,
                 Request.PUTS_PROPOSAL,
                 tasks=_VOTE_TASKS,
             ),
@@ -134,7 +136,7 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="A confidential decision",
-        who="each member, in a window; the channel gets only its reference and status",
+        who="each member, in one message that is updated; the channel gets only its reference and status",
         kinds=(
             Kind(
                 "matter-told",
@@ -146,6 +148,7 @@ TABLE: tuple[Told, ...] = (
                 Privacy.SHOWS_SPENDING,
                 Sending.HELD_WITHOUT_CARD,
                 Sending.LINKS_TO_CARD,
+                Request.STANDING,
                 Request.PUTS_PROPOSAL,
                 Request.ALSO_INFORMS,
                 Spending.GIVES_RESULT,
@@ -162,6 +165,7 @@ TABLE: tuple[Told, ...] = (
                 ACTED,
                 Mail.IN_FULL,
                 Mail.RECEIPT,
+                Request.STANDING,
                 Restore.VOTE,
                 Load.NO_FORECAST,
                 section="membership",
@@ -189,7 +193,7 @@ TABLE: tuple[Told, ...] = (
                 tasks=_VOTE_TASKS,
             ),
             Kind("welcome", DATA, ACTED, Mail.IN_FULL, Restore.STILL_TRUE, Load.NO_FORECAST),
-            Kind("consensus-receipt", DECISION, ACTED, Load.NO_FORECAST, section="consensus"),
+            Kind("consensus-receipt", DECISION, ACTED, Request.STANDING, Load.NO_FORECAST, section="consensus"),
             Kind("statement-receipt", DECISION, ACTED, Load.NO_FORECAST, section="absence"),
             Kind(
                 "proxy-receipt",
@@ -197,6 +201,7 @@ TABLE: tuple[Told, ...] = (
                 ACTED,
                 Mail.IN_FULL,
                 Mail.RECEIPT,
+                Request.IN_DETAILS,
                 Restore.VOTE,
                 Load.NO_FORECAST,
                 section="proxies",
@@ -224,7 +229,9 @@ TABLE: tuple[Told, ...] = (
         what="Your vote, proxy, deputy or role has changed, or someone recorded it for you",
         who="you",
         kinds=(
-            Kind("deputy-voted", DECISION, ACTED, Mail.IN_FULL, section="alternates", topic="deputy"),
+            Kind(
+                "deputy-voted", DECISION, ACTED, Mail.IN_FULL, Request.IN_DETAILS, section="alternates", topic="deputy"
+            ),
             Kind("absence-recorded", DATA, ACTED, Mail.IN_FULL, section="alternates", topic="absence"),
             Kind("absence-ended", DATA, ACTED, Mail.IN_FULL, section="alternates", topic="absence"),
             Kind("cover-ended-by-officer", DATA, ACTED, Mail.IN_FULL, section="alternates", topic="deputy"),
@@ -289,6 +296,7 @@ TABLE: tuple[Told, ...] = (
         kinds=(
             Kind("address-check", DATA, OWED, Mail.DESCRIBED),
             Kind("address-check-news", DATA, ACTED, Mail.IN_FULL, topic="deputy"),
+            Kind("deputy-shut-out", DECISION, ACTED, Mail.IN_FULL, Privacy.PUBLIC),
         ),
     ),
     Told(
@@ -334,7 +342,10 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="A vote has closed, or was withdrawn",
-        who="the channel, and everyone who could vote or took part",
+        who=(
+            "the channel and everyone who took part. A result also goes to everyone who could vote, "
+            "and a withdrawal to the person who started the vote"
+        ),
         weight=Weight.NEWS,
         kinds=(
             Kind(
@@ -360,7 +371,6 @@ TABLE: tuple[Told, ...] = (
                 Privacy.SHOWS_SPENDING,
                 Sending.DIRECT_IF_NO_CHANNEL,
                 Sending.LINKS_TO_CARD,
-                Spending.TELLS_CHANNEL,
                 Restore.RESULT,
                 section="opening",
             ),
@@ -370,7 +380,6 @@ TABLE: tuple[Told, ...] = (
                 ACTED,
                 Mail.IN_FULL,
                 Mail.COPIED,
-                Spending.TELLS_CHANNEL,
                 Restore.STOP,
                 section="opening",
                 topic="withdrawn",
@@ -381,7 +390,7 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="The signatory signs or declines",
-        who="the Chair, and the member who proposed the spending; for a refusal, also the channel",
+        who="the Chair or the person acting for them, and the proposer of spending; for a refusal, also the channel",
         weight=Weight.NEWS,
         kinds=(
             Kind(
@@ -435,6 +444,25 @@ TABLE: tuple[Told, ...] = (
                 Restore.NEVER_PAUSED,
                 Restore.STOP,
                 section="signature",
+            ),
+        ),
+    ),
+    Told(
+        what="Spending can start under a decision that replaces one that was stopped",
+        who="the channel, and everyone who was told to stop and may read it",
+        kinds=(
+            Kind(
+                "spending-starts",
+                DECISION,
+                ACTED,
+                Mail.IN_FULL,
+                Privacy.PUBLIC,
+                Privacy.SHOWS_SPENDING,
+                Sending.HELD_WITH_MOTION,
+                Spending.GIVES_RESULT,
+                Restore.RESULT,
+                section="signature",
+                topic="spending",
             ),
         ),
     ),
@@ -776,7 +804,7 @@ TABLE: tuple[Told, ...] = (
         ),
     ),
     Told(
-        what="A paper is added or withdrawn after the papers were sent",
+        what="A paper is added or withdrawn after the agenda was sent",
         who="the person who changed it, if they can send an update; otherwise the secretary",
         when="at once, and not again until an update is sent",
         kinds=(
@@ -840,15 +868,30 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="An interest is declared after a decision that rests on that member",
-        who="the Chair, who is offered a new vote, and any signatories",
+        who="the Chair or the person acting for them, who is offered a new vote, and any signatories",
         kinds=(
             Kind("interest-after-decision", DECISION, ACTED, Mail.IN_FULL, section="conflicts", topic="ruling-needed"),
         ),
     ),
     Told(
+        what="A departure that is entered late makes a result disputed, or that date is put right",
+        who="the channel, the Chair and the secretary",
+        kinds=(Kind("departure-dispute", DECISION, ACTED, Mail.IN_FULL, section="meeting"),),
+    ),
+    Told(
+        what="A departure is entered late, and a result that is already final rests on that member",
+        who="the Chair, who is offered a new vote, and any signatories",
+        kinds=(Kind("departure-after-decision", DECISION, ACTED, Mail.IN_FULL, section="meeting"),),
+    ),
+    Told(
         what="The secretary records a show of hands",
         who="the person in the chair, if they must close the vote",
         kinds=(Kind("close-request", MEETING, ACTED, Privacy.PUBLIC, section="meeting"),),
+    ),
+    Told(
+        what="Someone tries to close a meeting, and an item that they can't read has no outcome",
+        who="a secretary who can read it, or else the person in the chair or the next officer",
+        kinds=(Kind("hidden-item-request", MEETING, ACTED, section="meeting"),),
     ),
     Told(
         what="Notes that were left in Run meeting can't be saved",
@@ -879,7 +922,7 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="Minutes are sent, or an action is assigned",
-        who="members; officers for approval, copies and corrections",
+        who="members, and standing attendees for a draft; officers for approval, copies and corrections",
         weight=Weight.ASKS,
         kinds=(
             Kind(
@@ -1043,6 +1086,12 @@ TABLE: tuple[Told, ...] = (
         kinds=(Kind("digest", Source.TASKS, OWED, Mail.IN_FULL, Privacy.PUBLIC, Restore.STILL_TRUE),),
     ),
     Told(
+        what="A task waits for the Chair, who is away, because no one else may do it",
+        who="the secretary",
+        when="once for each task",
+        kinds=(Kind("task-waits", DATA, TIME, Mail.DESCRIBED, Privacy.STORES_WORDS, section="meeting"),),
+    ),
+    Told(
         what="The Chair or the secretary chases an overdue task",
         who="its owner",
         when="at most once a day",
@@ -1152,6 +1201,7 @@ _WITHOUT_VIEW = (
     Kind("minutes-copy", Source.NO_VIEW, ACTED, Edits.WOULD_RESEND),
     Kind("guest-in", Source.NO_VIEW, ACTED, Edits.IMPOSSIBLE),
     Kind("guest-out", Source.NO_VIEW, ACTED, Edits.IMPOSSIBLE, Restore.NEVER_PAUSED),
+    Kind("file-expiry", Source.NO_VIEW, ACTED, Restore.NEVER_PAUSED),
     Kind("file-recall", Source.NO_VIEW, ACTED, Restore.NEVER_PAUSED),
 )
 

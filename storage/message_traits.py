@@ -129,6 +129,10 @@ class Request(Trait):
     """It asks for the reader's own vote. A later request, or the receipt, replaces it."""
     PROXY_VOTE = auto()
     """It asks for a vote as someone's proxy."""
+    IN_DETAILS = auto()
+    """It is only about its reader's vote or proxy. If the vote is confidential, its button opens Details."""
+    STANDING = auto()
+    """On a confidential vote it says where its reader stands, from the request to the result, so one is enough."""
     PUTS_PROPOSAL = auto()
     """It puts a proposal before members, so their silence counts from its delivery."""
     REPEATED_IN_FULL = auto()
@@ -144,8 +148,6 @@ class Spending(Trait):
     """It says whether spending must stop and can't be turned off, so its reader needs no other notice."""
     CHANGES_RESULT = auto()
     """It announces a change to a result. Its email can be urgent, and the result itself is not emailed again."""
-    TELLS_CHANNEL = auto()
-    """A new message of this kind tells the channel of a change too."""
 
 
 class Restore(Trait):
@@ -184,6 +186,9 @@ class Load(Trait):
 IMPLIED: Mapping[Trait, tuple[Trait, ...]] = {
     Mail.INVITES: (Mail.BEFORE_MEETING,),
     Mail.INVITES_ONCE: (Mail.INVITES,),
+    Request.VOTE: (Request.IN_DETAILS,),
+    Request.PROXY_VOTE: (Request.IN_DETAILS,),
+    Request.STANDING: (Request.IN_DETAILS,),
     Sending.ANSWER: (Edits.HISTORY, Restore.NEVER_PAUSED, Mail.NEVER),
     Sending.ALERT: (Restore.STILL_TRUE,),
     Edits.IMPOSSIBLE: (Edits.HISTORY,),
@@ -242,3 +247,9 @@ class Told:
     """Empty if it is sent at once."""
     weight: Weight = Weight.ALWAYS
     kinds: tuple[Kind, ...]
+
+    def __post_init__(self) -> None:
+        for kind in self.kinds:
+            is_held = not kind.traits.isdisjoint({Sending.HELD_WITH_MOTION, Sending.HELD_WITHOUT_CARD})
+            if Spending.ANNOUNCES_CHANGE in kind.traits and (self.weight is not Weight.ALWAYS or is_held):
+                raise ValueError(f"{kind.name} can be turned off or held, so it can't replace a notice to stop")

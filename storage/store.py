@@ -371,6 +371,12 @@ class Store:
         work = partial(outbox.delay_edit, message=message, until=until, if_changed=if_changed)
         return await self._write(work, repeatable=True)
 
+    async def post_afresh(self, message: OutboxMessage) -> bool:
+        """Send a message again as a new one. See `outbox.post_afresh`."""
+        is_queued = await self._write(partial(outbox.post_afresh, message=message), repeatable=True)
+        self.wake()
+        return is_queued
+
     async def dead_letter(self, message: OutboxMessage, why: str, *, is_unreachable: bool = False) -> bool:
         """Mark a message as permanently undeliverable."""
         work = partial(outbox.dead_letter, message=message, why=why, is_unreachable=is_unreachable)

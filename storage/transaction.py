@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
 
-from storage.facts import OutboxMessage
+from storage.facts import AgendaItem, Decision, OutboxMessage
 from storage.message_keys import make_retired_key
 from storage.proof.comparing import ComparisonQueries
 from storage.proof.erasing import ErasureQueries
@@ -136,12 +136,12 @@ class Transaction(
         """Return the keys of the messages that this transaction has queued for a person so far."""
         return [message["key"] for message, _ in self._messages if message["to"] == person]
 
-    def newly_told(self, decision: str, kinds: Collection[str]) -> set[str]:
-        """Return those to whom this transaction sends a new message of these kinds, and not a duplicate or an edit."""
+    def newly_told(self, decision: str, kind: str) -> set[str]:
+        """Return those to whom this transaction sends a new message of this kind, and not a duplicate or an edit."""
         return {
             message["to"]
             for message, _ in self._messages
-            if message["decision"] == decision and message["kind"] in kinds
+            if message["decision"] == decision and message["kind"] == kind
             if message["key"] not in self._replacements and self.posted_at(message["key"]) is None
         }
 
@@ -199,12 +199,12 @@ class Transaction(
         self._changes.add({"decision": decision, "meeting": meeting})
 
     def update_decision(self, decision: str, **changes: Any) -> None:
-        if "confidential" in changes:
+        if "confidential" in changes or "kept_from" in changes:
             self._changes.confidences.add(decision)
         super().update_decision(decision, **changes)
 
     def update_item(self, item: str, **changes: Any) -> None:
-        if "confidential" in changes:
+        if "confidential" in changes or "kept_from" in changes:
             self._changes.confidences.add(item)
         super().update_item(item, **changes)
 
@@ -293,6 +293,11 @@ class Transaction(
     def redraw_all_to(self, to: str, decision: str) -> None:
         """Queue a re-render of every message about a decision that a channel has, even those that are history."""
         self._changes.keys.update(outbox.list_keys_to(self._link, self.team, decision, to))
+
+    def hide_first(self, business: AgendaItem | Decision, can_read: Callable[[str], bool]) -> None:
+        """Send the edits that hide newly confidential business before other edits. `can_read` is given a person."""
+        subject = ("meeting", business.meeting) if isinstance(business, AgendaItem) else ("decision", business.id)
+        self._changes.hidden.append((*subject, can_read))
 
     def status_messages(self, decision: str, kind: str) -> list[outbox.StatusMessage]:
         """Return a decision's messages of one kind, whether or not they have been sent."""
@@ -395,6 +400,7 @@ class Transaction(
             changes.add_row(table, row)
         changes.people.update(filter(None, (self.act.person, *self._limited_to)))
         redraws.mark_quoting(self._link, self.team, changes)
+        redraws.hide_first(self._link, self.team, changes)
         if self._is_own_response(len(events)):
             redraws.mark_own(self._link, self.team, changes, self._last_receipt)
             return []

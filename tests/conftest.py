@@ -17,7 +17,9 @@ pytest_plugins = [
     "tests.support.tiers",
     "tests.support.timings",
     "tests.support.clock",
+    "tests.support.quick_codes",
     "tests.support.threads",
+    "tests.support.open_databases",
     "tests.support.log_guard",
     "tests.ways_back.witness",
 ]

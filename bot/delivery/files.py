@@ -108,12 +108,17 @@ async def make_file(
 
 async def _read_upload(store: Store, act: Act, brief: DocumentBrief, language: str) -> MadeFile:
     upload, wording = brief.uploads[0].upload, words(language)
-    if act.via == "mail":
-        raise ValueError("an uploaded paper is never emailed")
+    _require_may_send(act, brief)
     if (data := await store.read(upload_data, UploadQuery(act=act, upload=upload.id))) is None:
         raise LookupError("the paper has just been erased")
     name = file_name(brief, wording, upload.ending)
     return MadeFile(name=name, form=ORIGINAL, language=language, document=drawn(brief, wording), data=data)
+
+
+def _require_may_send(act: Act, brief: DocumentBrief) -> None:
+    is_emailed = act.via == "mail" and brief.readers is Readers.MEMBERS
+    if is_emailed and (brief.is_confidential or not brief.body.attaches_files):
+        raise ValueError("an upload is emailed only if it is open, and its committee has asked for that")
 
 
 def can_make(brief: DocumentBrief, form: str) -> bool:
@@ -126,8 +131,7 @@ async def _make_minutes_file(store: Store, act: Act, brief: DocumentBrief, langu
     file, wording = brief.minutes_file, words(language)
     if file is None or file.upload is None:
         raise LookupError("the reader may not have the file")
-    if act.via == "mail" and brief.readers is Readers.MEMBERS:
-        raise ValueError("the committee's file of minutes is never emailed")
+    _require_may_send(act, brief)
     name, data = (
         file_name(brief, wording, file.upload.ending, is_original=True),
         await read_minutes_file(store, act, file),

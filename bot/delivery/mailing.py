@@ -34,6 +34,7 @@ from bot.rules.facts.findings import Refusal
 from bot.rules.parsing.addresses import to_sendable
 from bot.services.briefs.documents import Document, DocumentQuery, LetterQuery, document, letter_owed
 from bot.services.briefs.meeting import MeetingBrief
+from bot.services.documents.attachments import MAX_ATTACHED_BYTES, Attachment, AttachmentsQuery, list_attachments
 from bot.services.minutes.copies import LetterRefused, LetterTaken, letter_refused, letter_taken
 from bot.services.participants.contacts import NamesQuery, read_names
 from bot.services.reminders.calendars import EMAILED
@@ -292,12 +293,14 @@ class MemberMail:
         if not to_sendable(address.email):
             raise RefusedError(501, "not an address", NO_ADDRESS)
         server.check_pause(to_sendable(address.email))
-        files = await self._make_agendas(draft) if message.kind == "agenda" else []
-        email = await self._build_email(draft, [file for _, file in files], server.sender, site)
-        await lease.ensure_held()
-        if (ident := str(email["Message-ID"])) not in self._accepted:
-            await server.send(email)
-            self._accepted.append(ident)
+        wanted = AttachmentsQuery(act=_act(message, message.to), message=message)
+        attachments = await self.store.read(list_attachments, wanted) if draft.envelope.can_open else []
+        try:
+            files = await self._submit(draft, attachments, MAX_ATTACHED_BYTES, lease, server, site)
+        except RefusedError as refusal:
+            if not attachments or refusal.why not in (REFUSED, FULL):
+                raise
+            files = await self._submit(draft, attachments, -1, lease, server, site)  # It may have been too large.
         for brief, file in files:
             await issue(self.store, _act(message), brief, file, message.to)
         query = EmailQuery(act=_act(message), message=message)
@@ -308,6 +311,33 @@ class MemberMail:
         if address.proven_at is None and message.kind in {"reminder", "matter-told"}:
             await self._report(message, Trouble.NEVER_SIGNED_IN)
         await self._mark_sent(draft)
+
+    async def _submit(  # noqa: PLR0917
+        self, draft: Draft, attachments: list[Attachment], room: int, lease: Lease, server: MailServer, site: str
+    ) -> list[tuple[DocumentBrief, MadeFile]]:
+        """Send the email with the attachments that fit in `room` bytes, and name the rest. Return its files."""
+        act, languages = _act(draft.message, draft.message.to), [words.language for words, _ in draft.texts]
+        files = await self._make_agendas(draft) if draft.message.kind == "agenda" else []
+        left_out = []
+        for attachment in attachments:
+            if attachment.size > room:
+                left_out.append(attachment)
+                continue
+            room -= attachment.size
+            brief, form = attachment.brief, attachment.form
+            for language in languages[-1:] if form == ORIGINAL else languages:  # An upload has only one version.
+                files.append((brief, await make_file(self.store, act, brief, language, form)))
+        if left_out:
+            texts = tuple(
+                (words, f"{text}\n{emails.list_not_attached(left_out, words)}") for words, text in draft.texts
+            )
+            draft = replace(draft, texts=texts)
+        email = await self._build_email(draft, [file for _, file in files], server.sender, site)
+        await lease.ensure_held()
+        if (ident := str(email["Message-ID"])) not in self._accepted:
+            await server.send(email)
+            self._accepted.append(ident)
+        return files
 
     async def _make_agendas(self, draft: Draft) -> list[tuple[DocumentBrief, MadeFile]]:
         """Make the PDF of Part I in each language."""
@@ -341,7 +371,7 @@ class MemberMail:
             lang="cy" if languages[0].language == "cy" else "en-GB",
             at=now,
             message_id=f"{message.id}{update}.{message.team}@{sender.rpartition('@')[2]}",
-            files=tuple(File(name=file.name, media=MEDIA["pdf"], data=file.data) for file in files),
+            files=tuple(File(name=file.name, media=_get_media_type(file), data=file.data) for file in files),
             invitation=render_invitation(meeting, languages, sender, recipient, now) if meeting else None,
         )
 
@@ -371,6 +401,11 @@ class MemberMail:
     async def _report(self, message: OutboxMessage, trouble: Trouble, said: str = "") -> None:
         command = ReportTrouble(act=_act(message), message=message, trouble=trouble, said=said)
         await self.store.run(report_trouble, command)
+
+
+def _get_media_type(file: MadeFile) -> str:
+    """An uploaded CSV file can have any encoding, so none is stated."""
+    return MEDIA[file.name.rpartition(".")[2]].partition(";")[0]
 
 
 def _act(message: OutboxMessage, person: str = "") -> Act:

@@ -1,8 +1,9 @@
 """The delivery loop: claims outbox messages, renders them from current data, sends them and records the outcome.
 
 A redraw is an edit or nothing. It is rendered after every new message, and skipped if its hash equals the row's
-`sent_hash`. It never posts a deleted message. Unless the change is about its reader, it is rendered with their current
-permissions.
+`sent_hash`. It never posts a message that someone deleted. Unless the change is about its reader, it is rendered with
+their current permissions. If Slack refuses an edit that hides words, the message is deleted, and posted again if it is
+still needed.
 """
 
 import asyncio
@@ -18,6 +19,7 @@ from slack_sdk.web.async_client import AsyncWebClient
 
 from bot.delivery.channel_bookmarks import ChannelBookmarks
 from bot.delivery.mailing import EMAILED_AFTER_CHANGE, MailDelivery, MemberMail, is_first_send
+from bot.delivery.preferences import suppress_by_preference
 from bot.delivery.rate_limits import (
     CARD_SECONDS,
     MAX_IN_FLIGHT,
@@ -31,6 +33,7 @@ from bot.delivery.rate_limits import (
     add_hidden_parts,
     choose_priority,
     has_same_content,
+    hides_words,
     may_show_confidential,
 )
 from bot.delivery.retries import RetryPolicy
@@ -38,6 +41,7 @@ from bot.delivery.sending import (
     GUEST_KINDS,
     Audiences,
     CardLinks,
+    DeletedError,
     Lease,
     Sender,
     TooLateError,
@@ -51,12 +55,14 @@ from bot.message_loading import SharedRead, has_subject, load_message_data, shar
 from bot.runtime.clock import Clock
 from bot.runtime.tenant import TEAM
 from bot.services.bodies.languages import Audience
+from bot.services.briefs.decision import DecisionBrief
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.documents.confidential_files import RecallFiles, recall_confidential_files
 from bot.services.minutes.copies import LETTER
 from bot.services.reminders.calendars import EMAILED
 from bot.services.reminders.digests import CarryOver, DigestBrief, carry_over, digest_query
 from bot.services.reminders.emails import TO_OLD_ADDRESS
 from bot.services.reminders.message_reasons import occasion
-from bot.services.reminders.preferences import Way, WayQuery, put_off, way_of
 from bot.services.reminders.reminders import ReminderQuery, needs_plan, plan_reminder
 from bot.services.reminders.repeated_requests import (
     RepeatQuery,
@@ -66,8 +72,10 @@ from bot.services.reminders.repeated_requests import (
     is_scheduled_reminder,
     repeats_request,
 )
+from bot.services.reminders.standing_messages import is_needless, may_be_needless
 from bot.services.restore.holds import GateQuery, pass_gate
-from bot.services.shared_writes.files import FILE, RECALL
+from bot.services.results.status import PENDING
+from bot.services.shared_writes.files import EXPIRY, FILE, RECALL
 from bot.text import tongues
 from bot.views.bodies.erasure import render_cleared
 from bot.views.components.blocks import Message
@@ -76,10 +84,10 @@ from bot.views.decisions.layout import render_withheld
 from bot.views.duties.digests import list_offered_tasks
 from bot.views.messages import render
 from bot.views.notifications import finish_message
-from storage.facts import Act, OutboxMessage
+from storage.facts import Act, DecisionState, MinutesState, OutboxMessage
 from storage.facts.acts import TASKS, WITHHELD, Redraw
 from storage.message_kinds import get_weight, has_trait
-from storage.message_traits import Restore, Weight
+from storage.message_traits import Edits, Restore, Weight
 from storage.proof.erasing import AFTER_ERASURE
 from storage.store import Store
 lazy from bot.delivery.slack_client import in_plain_words
@@ -104,6 +112,18 @@ class _Rendered(NamedTuple):
     thread: str = ""
     tasks: tuple[str, ...] = ()
     """The tasks that a digest has buttons for."""
+    is_needed: bool = False
+    """It is about unfinished business, so it is posted again if it has to be deleted."""
+
+
+def _is_still_needed(queued: OutboxMessage, about: object) -> bool:
+    if not queued.sent_hash:  # It was to take another message's place, and has never been seen.
+        return True
+    if queued.reminder or has_trait(queued.kind, Edits.HISTORY) or isinstance(about, DigestBrief):
+        return False
+    if isinstance(about, DecisionBrief):
+        return about.decision.state is DecisionState.OPEN or about.status.state in PENDING
+    return not isinstance(about, MeetingBrief) or about.sitting.minutes is not MinutesState.APPROVED
 
 
 @dataclass(slots=True)
@@ -261,7 +281,8 @@ class Delivery:
             await asyncio.wait({earlier})
         try:
             audience = await self._audiences.read(self.store, message)
-            if await self._skip_redraw(message, audience) or await self._wait_for_hold(message, audience):
+            is_done = await self._expire_file(message) or await self._skip_redraw(message, audience)
+            if is_done or await self._wait_for_hold(message, audience):
                 return
             # The Slack client uses the cached links. News of a move must already name the person in the new way.
             await self.store.linked_accounts.load(message.team, fresh=message.kind == "address-changed")
@@ -279,9 +300,19 @@ class Delivery:
             elif await self._confirm_in_request(message, audience):
                 await self.store.mark_sent(message, "", "")
             elif not (await self._withhold(message, is_retry=message.attempts > 1) or await self._suppress(message)):
-                await self._render_and_send(await self._place_receipt(message), until, audience, shared)
+                await self._send_unless_needless(await self._place_receipt(message), until, audience, shared)
         except Exception as error:  # noqa: BLE001  e.g. the database is down; it is retried when the lease expires
             log.warning("parcel left", kind=message.kind, parcel=message.id, trouble=type(error).__name__)
+
+    async def _expire_file(self, message: OutboxMessage) -> bool:
+        """If this is a confidential file's expiry, queue the recall. Return whether it was."""
+        if message.kind != EXPIRY:
+            return False
+        act = Act(team=message.team, person="", request="", via="delivery")
+        command = RecallFiles(act=act, body=message.body, messages=(str(message.data["message"]),))
+        await self.store.run(recall_confidential_files, command)
+        await self.store.mark_sent(message, "", "")
+        return True
 
     async def _skip_redraw(self, message: OutboxMessage, audience: Audience) -> bool:
         """Mark a redraw as sent if its reader takes part by email and needs no new one. Return whether it was."""
@@ -331,6 +362,16 @@ class Delivery:
         earlier = await self.store.read(find_message_to_replace, RepeatQuery(act=act, message=message))
         place = await self.store.take_place(message, earlier) if earlier else None
         return message if place is None else replace(message, sent_channel=place[0], sent_ts=place[1])
+
+    async def _send_unless_needless(
+        self, message: OutboxMessage, until: float, audience: Audience, shared: SharedRead | None
+    ) -> None:
+        """Leave out what the reader's one message about a confidential vote already says."""
+        query = RepeatQuery(act=Act(team=message.team, person="", request="", via="delivery"), message=message)
+        if may_be_needless(message) and await self.store.read(is_needless, query):
+            await self.store.mark_sent(message, "", "")
+        else:
+            await self._render_and_send(message, until, audience, shared)
 
     async def _queue_email(self, message: OutboxMessage, language: str, lease: Lease) -> None:
         """Keep an email's lease while it waits for its turn, and until it is sent."""
@@ -435,6 +476,7 @@ class Delivery:
             message = render(queued.kind, about, data, languages, again=bool(queued.sent_ts))
         else:
             message = render_to_keep(replace(queued, data=data), about, languages)
+        is_needed = message is not None and _is_still_needed(queued, about)
         if message is not None:
             message = finish_message(queued.kind, about, message, link, languages)
         elif queued.sent_ts and AFTER_ERASURE in queued.data:
@@ -445,7 +487,7 @@ class Delivery:
             return None
         tasks = list_offered_tasks(about) if isinstance(about, DigestBrief) else ()
         new_hash = add_hidden_parts(hash_message(message), queued, about)
-        return _Rendered(message, new_hash, occasion(queued, about) if self.reasons else {}, thread, tasks)
+        return _Rendered(message, new_hash, occasion(queued, about) if self.reasons else {}, thread, tasks, is_needed)
 
     async def _render_unseen(self, queued: OutboxMessage, language: str) -> _Rendered | None:
         """Leave a message whose reader can no longer see its subject, unless that has become confidential."""
@@ -459,10 +501,15 @@ class Delivery:
         if message.redraw:
             self._limiter.spend_tokens(1)
         payload = {**rendered.why, **await self.bookmarks.describe(message)}
+        hides = hides_words(message, rendered.hash)
         try:
-            channel, ts = await self._sender.send(message, rendered.message, payload, lease, rendered.thread)
+            channel, ts = await self._sender.send(
+                message, rendered.message, payload, lease, rendered.thread, hides=hides
+            )
         except TooLateError:
             log.warning("held up; another program has it", kind=message.kind, parcel=message.id)
+        except DeletedError:
+            await (self.store.post_afresh(message) if rendered.is_needed else self.store.mark_sent(message, "", ""))
         except SlackApiError as error:
             if is_edit_rate_limited(error):
                 await self._edits.pause(message.team, seconds_to_wait(error))
@@ -555,30 +602,11 @@ class Delivery:
         return plan.is_stale or plan.wait_until is not None
 
     async def _suppress(self, message: OutboxMessage) -> bool:
-        """Mark a message as sent if it repeats a request or its recipient does not want it. Return whether it was."""
+        """Leave out a message that repeats a request, or that its recipient does not want. Return whether it was."""
         act = Act(team=message.team, person="", request="", via="delivery")
         if is_scheduled_reminder(message) and await self.store.read(
             repeats_request, RepeatQuery(act=act, message=message)
         ):
             await self.store.mark_sent(message, "", "")
             return True
-        return await self._suppress_by_preference(message)
-
-    async def _suppress_by_preference(self, message: OutboxMessage) -> bool:
-        """Return whether the recipient's notification preferences suppress this message.
-
-        If so, it is marked as sent, and may be added to their next morning's digest.
-        """
-        if message.sent_ts or message.to[0] in "CG" or get_weight(message.kind) is Weight.ALWAYS:
-            return False
-        act = Act(team=message.team, person=message.to, request="", via="delivery")
-        meeting = str(message.data.get("meeting", ""))
-        about = {"body": message.body or "", "decision": message.decision or "", "meeting": meeting}
-        query = WayQuery(act=act, kind=message.kind, key=message.key, **about)
-        way = await self.store.read(way_of, query)
-        if way is Way.SENT or (way is Way.IN_THE_MORNING and not await self.store.run(put_off, query)):
-            return False
-        if way is Way.LEFT_TO_CHANNEL and not await self.card_links.is_in_channel(message):
-            return False
-        await self.store.mark_sent(message, "", "")
-        return True
+        return await suppress_by_preference(self.store, message, self.card_links.is_in_channel)

@@ -18,7 +18,7 @@ from bot.services.briefs.meeting import MeetingBrief
 from bot.services.briefs.messages import CurrentData
 from bot.views.meetings.confidentiality import is_confidential
 from storage.facts import OutboxMessage
-from storage.facts.acts import WITHHELD, Redraw
+from storage.facts.acts import WITHHELD, Redraw, Turn
 from storage.facts.limits import RecentEdits, TokenBucket
 from storage.installed import ABSENT
 from storage.proof.erasing import AFTER_ERASURE
@@ -264,13 +264,14 @@ def has_same_content(message: OutboxMessage, new_hash: str) -> bool:
 def choose_priority(message: OutboxMessage, new_hash: str, *, has_just_acted: bool) -> Priority:
     """Rank an edit. A receipt takes the place of a request, or else shows its reader what they have just done."""
     is_receipt = not message.sent_hash or (has_just_acted and message.redraw != Redraw.OTHERS)
-    if is_receipt or _hides_words(message, new_hash):
+    if is_receipt or hides_words(message, new_hash):
         return Priority.URGENT
     return Priority.CHANNEL if message.to[0] in "CG" else Priority.OTHER
 
 
-def _hides_words(message: OutboxMessage, new_hash: str) -> bool:
-    if new_hash == WITHHELD or AFTER_ERASURE in message.data:
+def hides_words(message: OutboxMessage, new_hash: str) -> bool:
+    """Return whether an edit takes confidential or erased words out of Slack."""
+    if new_hash == WITHHELD or (AFTER_ERASURE in message.data and message.turn != Turn.ORDINARY):
         return True
     return _hides_more(message, new_hash)
 

@@ -13,7 +13,7 @@ import structlog
 from slack_sdk.errors import SlackApiError
 
 from bot.delivery.rate_limits import Gate
-from bot.delivery.sending import SearchRateLimitedError
+from bot.delivery.sending import NotHiddenError, SearchRateLimitedError
 from bot.delivery.slack_client import Meaning, code_of, failed_before_sending, meaning_of, seconds_to_wait, status_of
 from bot.runtime.clock import Clock
 from bot.services.bodies.channels import LATE, NOT_DRAWN, Undelivered, undelivered
@@ -52,7 +52,7 @@ class RetryPolicy:
     async def handle_error_response(self, message: OutboxMessage, error: SlackApiError, pace: float) -> None:
         """Handle an error response from Slack. `pace` is the seconds until the next message to the same recipient."""
         code = code_of(error)
-        match meaning_of(error):
+        match Meaning.FINAL if isinstance(error, NotHiddenError) else meaning_of(error):
             case Meaning.PATIENCE if isinstance(error, SearchRateLimitedError):
                 await self._postpone(message, seconds_to_wait(error), "history ratelimited", unsent=True)
             case Meaning.PATIENCE:
@@ -76,7 +76,9 @@ class RetryPolicy:
                 await self.give_up(message, error)
 
     async def give_up(self, message: OutboxMessage, error: SlackApiError) -> None:
-        await self._dead_letter(message, code_of(error), secrets.token_hex(4))
+        await self._dead_letter(
+            message, code_of(error), secrets.token_hex(4), is_exposed=isinstance(error, NotHiddenError)
+        )
 
     async def handle_no_response(self, message: OutboxMessage, error: Exception, pace: float) -> None:
         """Handle a connection failure, a timeout or an unreadable response."""
@@ -110,18 +112,26 @@ class RetryPolicy:
             await self._dead_letter(message, NOT_DRAWN, secrets.token_hex(4), error)
 
     async def _dead_letter(
-        self, message: OutboxMessage, code: str, incident: str, error: Exception | None = None
+        self,
+        message: OutboxMessage,
+        code: str,
+        incident: str,
+        error: Exception | None = None,
+        *,
+        is_exposed: bool = False,
     ) -> None:
         """Notify, then dead-letter. After a crash between the two, the repeated notification is deduplicated."""
         log.error("undeliverable", incident=incident, kind=message.kind, parcel=message.id, error=code, exc_info=error)
-        await self._notify_officers(message, code, incident)
+        await self._notify_officers(message, code, incident, is_exposed=is_exposed)
         await self.store.dead_letter(message, f"{code}: incident {incident}")
 
-    async def _notify_officers(self, message: OutboxMessage, code: str, incident: str) -> None:
+    async def _notify_officers(
+        self, message: OutboxMessage, code: str, incident: str, *, is_exposed: bool = False
+    ) -> None:
         """Notify the officers, and members directly if needed. An error here must not keep the message retrying."""
         about = {"kind": message.kind, "to": message.to, "body": message.body, "decision": message.decision}
         act = Act(team=message.team, person="", request="", via="delivery")
-        command = Undelivered(act=act, why=code, number=incident, **about)  # type: ignore[arg-type]  # unpacked by keyword
+        command = Undelivered(act=act, why=code, number=incident, is_exposed=is_exposed, **about)  # type: ignore[arg-type]
         try:
             await self.store.run(undelivered, command)
         except Exception:  # if the database is down, the caller's next write fails too and the lease expires

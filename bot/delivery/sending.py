@@ -69,6 +69,7 @@ NO_THREAD = frozenset(
 )
 TOO_LONG = frozenset({"msg_blocks_too_long", "msg_too_long"})
 
+NO_MESSAGE = "message_not_found"
 ALREADY_GONE = frozenset({"file_not_found", "file_deleted"})
 
 GUEST_KINDS = frozenset({GUEST_IN, GUEST_OUT})
@@ -203,6 +204,14 @@ class TooLateError(Exception):
     """The lease was lost. Another process may have claimed the message, so sending it could duplicate it."""
 
 
+class DeletedError(Exception):
+    """Slack would not hide a message's words, so the message has been deleted."""
+
+
+class NotHiddenError(SlackApiError):
+    """Slack will neither edit nor delete a message whose words must be hidden."""
+
+
 class SearchRateLimitedError(SlackApiError):
     """Reading history was rate limited. Posting has a separate limit, so other messages need not wait.
 
@@ -267,7 +276,14 @@ class Sender:
     """Searches that a rate limit interrupted, by workspace and message."""
 
     async def send(
-        self, queued: OutboxMessage, message: Message, payload: Mapping[str, object], lease: Lease, thread: str = ""
+        self,
+        queued: OutboxMessage,
+        message: Message,
+        payload: Mapping[str, object],
+        lease: Lease,
+        thread: str = "",
+        *,
+        hides: bool = False,
     ) -> tuple[str, str]:
         """Post or update a message, and return its `(channel, ts)`.
 
@@ -275,18 +291,21 @@ class Sender:
 
         `thread` is the ts of the message to reply to. If that has gone, the reply is posted in the channel.
 
+        If an edit `hides` words, it can also raise what `hide` does.
+
         Raises TooLateError, SlackApiError, a network error, or whatever the SDK raises for a truncated response.
         """
         metadata = {"event_type": METADATA, "event_payload": {"parcel": queued.id, **payload}}
         replacing: dict[str, Any] = {"metadata": metadata} if "bookmark" in payload else {}
+        edit = self.hide if hides else self.update
         if queued.sent_ts:
             await lease.ensure_held()
-            updated = await self.update(queued.sent_channel, queued.sent_ts, message, **replacing)
+            updated = await edit(queued.sent_channel, queued.sent_ts, message, **replacing)
             if updated or not _may_post_again(queued):
                 return queued.sent_channel, queued.sent_ts
         if queued.tried_at is not None and (earlier := await self._find_earlier_send(queued, lease, thread)):
             await lease.ensure_held()
-            await self.update(*earlier, message, **replacing)  # the earlier attempt's content may be out of date
+            await edit(*earlier, message, **replacing)  # the earlier attempt's content may be out of date
             return earlier
         await lease.ensure_held()
         post = partial(
@@ -315,6 +334,29 @@ class Sender:
                 raise
             return False
         return True
+
+    async def hide(self, channel: str, ts: str, message: Message, **arguments: object) -> bool:
+        """Update a message whose words must not stay. Returns False if it had been deleted.
+
+        If Slack refuses for good, delete it and raise DeletedError. Raises NotHiddenError if Slack refuses that too.
+        """
+        try:
+            await _call_shortening_if_needed(self.client.chat_update, message, channel=channel, ts=ts, **arguments)
+        except SlackApiError as error:
+            if code_of(error) == NO_MESSAGE:
+                return False
+            if meaning_of(error) not in (Meaning.GONE, Meaning.FINAL):
+                raise
+        else:
+            return True
+        try:
+            await self.client.chat_delete(channel=channel, ts=ts)
+        except SlackApiError as error:
+            if is_retryable(error):
+                raise
+            if code_of(error) != NO_MESSAGE:
+                raise NotHiddenError("the message can't be deleted", error.response) from None  # type: ignore[no-untyped-call]
+        raise DeletedError
 
     async def _find_earlier_send(
         self, message: OutboxMessage, lease: Lease, thread: str = ""
@@ -469,10 +511,13 @@ async def recall_files(sender: Sender, message: OutboxMessage, language: str) ->
     channel, ts = str(message.data["channel"]), str(message.data["ts"])
     if not ts or channel.startswith(EMAILED):
         return
+    edit = sender.update if message.data["files"] else sender.hide  # Without a file, the message is the document.
     try:
-        await sender.update(channel, ts, render_recalled(tongues(language)))
+        await edit(channel, ts, render_recalled(tongues(language)))
+    except DeletedError:
+        return
     except SlackApiError as error:
-        if is_retryable(error):  # Otherwise the conversation has gone, with its reader.
+        if is_retryable(error) or isinstance(error, NotHiddenError):  # Otherwise only the file's heading is left.
             raise
 
 

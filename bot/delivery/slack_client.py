@@ -67,7 +67,8 @@ _CODES_BY_MEANING = {
         channel_is_limited_access channel_not_found channels_limit_exceeded draft_already_deleted draft_already_sent
         draft_has_conflict draft_not_found duplicate_channel_not_found duplicate_external_id duplicate_message_not_found
         exchanged_trigger_id expired_trigger_id file_deleted file_is_deleted file_not_found file_share_limit_reached
-        file_type_not_allowed file_upload_size_restricted file_uploads_disabled file_uploads_except_images_disabled
+        file_type_not_allowed file_upload_quota_exceeded file_upload_size_restricted file_uploads_disabled
+        file_uploads_except_images_disabled
         hash_conflict insecure_request invalid_arg_name invalid_arguments invalid_array_arg invalid_attachments
         invalid_blocks invalid_blocks_format invalid_channel invalid_charset invalid_form_data invalid_limit
         invalid_metadata_filter_keys invalid_metadata_format invalid_metadata_schema invalid_post_type

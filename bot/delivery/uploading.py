@@ -21,7 +21,8 @@ from bot.documents.model.kept import packed
 from bot.handlers.personal.calendars import digest_of, new_secret
 from bot.rules.facts.findings import Refusal
 from bot.services.bodies.profiles import LanguageQuery, language_of
-from bot.services.briefs.documents import Document, document
+from bot.services.briefs.documents import Document
+from bot.services.documents.confidential_files import ShareConfidentialFile, queue_expiry, read_file_to_send
 from bot.services.documents.downloads import FilesBarred, KeepWith, files_barred, keep_with, owed_file
 from bot.services.shared_writes.files import ORIGINAL, PROGRESS, list_variants
 from bot.text import words
@@ -37,6 +38,7 @@ if TYPE_CHECKING:
     from bot.delivery.files import MadeFile
     from bot.delivery.sending import Lease, Sender
     from bot.services.briefs.documents import DocumentBrief
+    from bot.services.documents.confidential_files import FileToSend
     from storage.facts import OutboxMessage
     from storage.store import Store
 
@@ -58,11 +60,10 @@ MAX_PACKS_AT_ONCE, MAX_OTHER_FILES_AT_ONCE = 2, 6
 BARRED = frozenset(
     {
         *("missing_scope", "not_allowed_token_type", "file_uploads_disabled", "file_uploads_except_images_disabled"),
-        *("file_upload_size_restricted", "file_type_not_allowed", "storage_limit_reached", "user_is_external_guest"),
+        *("storage_limit_reached", "user_is_external_guest", "file_upload_quota_exceeded"),
     }
 )
-SINGLE_FILE_ERRORS = frozenset({"file_upload_size_restricted", "file_type_not_allowed"})
-"""The errors in `BARRED` that concern only one file. Other files may still upload."""
+"""The refusals that stop every upload. After any other, the next file is still tried."""
 FILE_PATH = "/file/{team}/{person}/{about}/{secret}/{which}"
 
 
@@ -134,21 +135,22 @@ class Uploads:
         )  # fmt: skip
         if attempt.before and (ts := await self._find_earlier_upload(attempt)) is not None:
             return attempt.channel, ts
-        brief = await self.store.read(document, owed_file(message.body, message.data, act))
-        if isinstance(brief, Refusal):
-            return await self._send_message(attempt, {"reason": words(attempt.language).finding(brief.finding, None)})
-        files = await self._make_files(attempt, brief)
+        owed = await self.store.read(read_file_to_send, owed_file(message.body, message.data, act))
+        if isinstance(owed, Refusal):
+            return await self._send_message(attempt, {"reason": words(attempt.language).finding(owed.finding, None)})
+        files = await self._make_files(attempt, owed.brief)
         is_barred = asyncio.get_running_loop().time() < self._barred_until.get(message.team, 0.0)
         if attempt.before.get("unseen", 0) < MAX_UNSEEN and not is_barred:
             try:
-                return await self._upload_and_share(attempt, brief, files)
+                return await self._upload_and_share(attempt, owed, files)
             except SlackApiError as error:
-                if code_of(error) not in BARRED:
+                if is_retryable(error):
                     raise
-                await self._pause_uploads(attempt, code_of(error))
+                if code_of(error) in BARRED:
+                    await self._pause_uploads(attempt, code_of(error))
             except _UploadHostError as error:
                 log.warning("Slack's upload host cannot be reached", trouble=type(error.__cause__).__name__)
-        return await self._send_fallback(attempt, brief, files)
+        return await self._send_fallback(attempt, owed.brief, files)
 
     async def _make_files(self, attempt: UploadAttempt, brief: DocumentBrief) -> tuple[MadeFile, ...]:
         """Render one file at a time across all messages, so that incoming votes are not slowed down."""
@@ -207,9 +209,10 @@ class Uploads:
         return next((str(share["ts"]) for kind in shares.values() for share in kind.get(attempt.channel, ())), "")
 
     async def _upload_and_share(
-        self, attempt: UploadAttempt, brief: DocumentBrief, rendered: tuple[MadeFile, ...]
+        self, attempt: UploadAttempt, owed: FileToSend, rendered: tuple[MadeFile, ...]
     ) -> tuple[str, str]:
         """Upload and share the files. Before sharing, log their issue and save their IDs on the outbox message."""
+        brief = owed.brief
         files = [
             {"id": await self._upload(attempt, file), "title": views.title_of(brief, file.document)}
             for file in rendered
@@ -227,16 +230,21 @@ class Uploads:
             changed = f"{changed}\n{words(attempt.language).say('pdf-missing-letters')}".strip()
         if left_out := rendered[0].pdfs_left_out:
             changed = f"{changed}\n{words(attempt.language).say('pack-pdfs-left-out', count=left_out)}".strip()
+        if brief.is_confidential:
+            changed = f"{changed}\n{words(attempt.language).say('file-expires')}".strip()
         progress = {
             "files": files,
-            "said": views.comment([file.document for file in rendered], changed),
+            "said": views.comment(brief, rendered[0].document, changed, has_original=rendered[0].form == ORIGINAL),
             "unseen": unseen,
             # These three are for a recall.
             "at": (await self.store.now()).isoformat(),
             "hashes": [*attempt.before.get("hashes", ()), *(file.sha256 for file in rendered)],
             "earlier": [*attempt.before.get("earlier", ()), *(file["id"] for file in attempt.before.get("files", ()))],
         }
-        await self._save_progress(attempt, {PROGRESS: progress})
+        if brief.is_confidential:
+            await self._queue_expiry(attempt, progress, owed.subjects)
+        else:
+            await self._save_progress(attempt, {PROGRESS: progress})
         await self._complete(attempt.channel, progress)
         if not self.sender.history:
             return attempt.channel, ""
@@ -266,10 +274,14 @@ class Uploads:
         if not await self.store.run(keep_with, KeepWith(act=attempt.act, message=attempt.message, data=data)):
             raise TooLateError
 
+    async def _queue_expiry(self, attempt: UploadAttempt, progress: object, subjects: tuple[str, ...]) -> None:
+        data = {**attempt.message.data, PROGRESS: progress}
+        command = ShareConfidentialFile(act=attempt.act, message=attempt.message, data=data, subjects=subjects)
+        if not await self.store.run(queue_expiry, command):
+            raise TooLateError
+
     async def _pause_uploads(self, attempt: UploadAttempt, why: str) -> None:
-        """Pause uploads and tell the secretariat once, unless the error concerns only this file."""
-        if why in SINGLE_FILE_ERRORS:
-            return
+        """Pause uploads and tell the secretariat once."""
         self._barred_until[attempt.message.team] = asyncio.get_running_loop().time() + BARRED_SECONDS
         log.warning("Slack takes no files", error=why)
         await self.store.run(files_barred, FilesBarred(act=attempt.act, body=attempt.message.body, why=why))
@@ -281,7 +293,8 @@ class Uploads:
 
         Otherwise send the text, and the commands that write the files.
         """
-        data: dict[str, Any] = {"what": files[0].document.title, "body_name": brief.body.name}
+        what = views.name_document(brief, files[0].document, has_original=files[0].form == ORIGINAL)
+        data: dict[str, Any] = {"what": what, "body_name": brief.body.name}
         data["changed"] = views.changed_since(brief, attempt.message.data, words(attempt.language))
         if self.site:
             secret = new_secret()

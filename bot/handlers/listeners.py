@@ -34,7 +34,7 @@ from bot.handlers.core.guards import (
     needs_no_handler,
     resolve_workspace,
 )
-from bot.handlers.core.incidents import log_unhandled_error, reject_malformed, report_incident
+from bot.handlers.core.incidents import handle_error, reject_malformed, report_incident
 from bot.handlers.core.interactions import Interaction, drop_undocumented
 from bot.handlers.core.private_answers import ACTING, prepare_for_slack, replace_accounts
 from bot.handlers.decisions import looking_up
@@ -57,7 +57,7 @@ _BOLT_LOG = logging.getLogger("slack_bolt.quorate")
 _BOLT_LOG.setLevel(logging.ERROR)  # Bolt's warnings quote payloads, which can show how someone voted.
 
 
-def create_bolt_app(context: HandlerContext, oauth_flow: AsyncOAuthFlow | None = None) -> AsyncApp:
+def create_bolt_app(context: HandlerContext, signing_secret: str, oauth_flow: AsyncOAuthFlow | None = None) -> AsyncApp:
     """Create the app that serves both HTTP and Socket Mode.
 
     There is one listener for each kind of request, which looks the handler up by name. Bolt tries its listeners in
@@ -67,22 +67,20 @@ def create_bolt_app(context: HandlerContext, oauth_flow: AsyncOAuthFlow | None =
         name="quorate",
         logger=_BOLT_LOG,
         client=context.client,
+        signing_secret=signing_secret,
         before_authorize=ParseInteraction(context),
         authorize=AuthorizeLocally(context),
         oauth_flow=oauth_flow,
         # Acknowledge a request only after its listener has finished, and so after its transaction has committed.
         process_before_response=True,
-        # The HTTP route does these three before anything is parsed. Socket Mode needs none of them.
-        request_verification_enabled=False,
-        ssl_check_enabled=False,
-        url_verification_enabled=False,
+        ssl_check_enabled=False,  # The HTTP route answers it.
         # When someone deletes a vote card, the event names the bot as its author. Bolt would drop that event.
         ignoring_self_events_enabled=False,
         attaching_function_token_enabled=False,
         attaching_conversation_kwargs_enabled=False,
     )
     _add_listeners(app, context)
-    app.error(log_unhandled_error)
+    app.error(handle_error)
     return app
 
 

@@ -30,6 +30,12 @@ from bot.services.decisions.casting_vote import EndTie, end_due_tie
 from bot.services.decisions.closing import CloseDecision, CloseEarly, close_early
 from bot.services.decisions.reminders import BeginVoting, Remind, WarnOfQuorum, begin_voting, remind, warn_of_quorum
 from bot.services.decisions.signature import AskAgain, ask_again
+from bot.services.documents.confidential_files import (
+    FileReaders,
+    RecallFiles,
+    list_forfeited_files,
+    recall_confidential_files,
+)
 from bot.services.duties.decision_duties import SettleDecision
 from bot.services.duties.home import HomeQuery, prepare_home
 from bot.services.interests.confirmations import AskYearly, ask_yearly
@@ -40,6 +46,7 @@ from bot.services.reminders.digests import RedrawDigests, redraw_digests
 from bot.services.reminders.meeting_reminders import TellOfMeetings, tell_of_meetings
 from bot.services.reminders.periodic_check import Look, LookAt, Looked, find_due_work, record_check, retry_check
 from bot.services.reminders.reminders import EnterReminders, enter_reminders
+from bot.services.reminders.waiting_tasks import ReportWaitingTasks, report_waiting_tasks
 from bot.services.setup.terms_updates import OfferTerms, offer_terms
 from bot.services.votes.full_votes import CallVote, call_due_vote
 from bot.services.web.deputy_addresses import ReviewAddresses, review_addresses
@@ -155,6 +162,8 @@ async def _check_body(store: Store, context: JobContext, team: str, body: str) -
     """Find what is due, do it, and record when to check next. If any of it fails, the whole check is retried."""
     query = LookAt(act=_system_act(team), body=body)
     try:
+        if forfeited := await store.read(list_forfeited_files, FileReaders(act=query.act, body=body)):
+            await store.run(recall_confidential_files, RecallFiles(act=query.act, body=body, messages=forfeited))
         work = await store.read(find_due_work, query)
     except Exception:
         log.exception("sweep", incident=secrets.token_hex(4), step="look")
@@ -194,6 +203,8 @@ async def _do_due_work(store: Store, act: Act, work: Look) -> bool:
     done += await _update_invited(store, act, work)
     if work.duties and work.since is not None:
         done.append(await _run_step(store, enter_reminders, EnterReminders(act=act, body=body, since=work.since)))
+    if work.waiting:
+        done.append(await _run_step(store, report_waiting_tasks, ReportWaitingTasks(act=act, body=body)))
     if work.meetings and work.since is not None:
         done.append(await _run_step(store, tell_of_meetings, TellOfMeetings(act=act, body=body, since=work.since)))
     if work.told:

@@ -117,8 +117,6 @@ class Account:
     """The most that can have been spent, or 0 if no amount was ever named."""
     answers: tuple[tuple[str, Sum], ...] = ()
     """Each decision on which an amount was recorded as spent, with that amount, oldest first. The last one counts."""
-    is_answer_restated: bool = False
-    """The last answer follows from a correction, so past balances allow for it too."""
 
     @property
     def pence(self) -> int:
@@ -302,11 +300,6 @@ def _replay(versions: Sequence[Version], until: datetime | None) -> Account | No
         spent=None if is_asked else replay.spent,
         most=max(replay.most, held, *(version.cost or 0 for version in listed)),
         answers=tuple(replay.answers),
-        is_answer_restated=any(
-            version.is_answer_to_correction
-            for version in versions
-            if (version.decision, version.spent) in replay.answers[-1:]
-        ),
     )
 
 

@@ -12,10 +12,11 @@ from datetime import timedelta
 
 from bot.rules.facts.findings import Result, Waiting
 from bot.services.agenda.automatic_items import update_agendas
+from bot.services.alternates.applied_mandates import apply_period_proxies
 from bot.services.alternates.cover import settle_cover
 from bot.services.decisions.casting_vote import CASTING_EVENTS, ask_for_casting_vote, ask_to_confirm
 from bot.services.decisions.recorded_attendance import DENIED
-from bot.services.decisions.reminders import send_missed_proposal
+from bot.services.decisions.reminders import ask_proxy_holders, send_missed_proposal
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import ask_signatories
 from bot.services.decisions.spending_notices import ask_committed
@@ -38,6 +39,7 @@ _OPENED, _CLOSED = "slack:decision:opened", "clock:decision:closed"
 _CLOSING_EVENTS = (_CLOSED, "slack:vote:closed")
 _SIGNED, _STATED, _RATIFIED = "slack:signature:given", "slack:statement:made", "slack:ratification:recorded"
 _ENTRY_HELD, _DEPUTY_ANSWERED = "slack:write-up:to-confirm", "slack:alternate:confirmation"
+_DEPARTED = "slack:decision:later-departures"
 _RESULT_ANSWERS = {ENTRY_EVENTS[StepKind.ENTRY_CONFIRMED], ENTRY_EVENTS[StepKind.ENTRY_REFUSED]}
 _ENTRY_ANSWERS = {"slack:write-up:confirmed", "slack:write-up:refused", "slack:write-up:released"}
 
@@ -50,7 +52,7 @@ _CHANGES_OUTCOME = {
     "slack:rule:answered",
     "slack:signature:declined",
 }
-_DISPUTES = {DENIED, "slack:ballot:objected", "slack:objection:withdrawn"}
+_DISPUTES = {DENIED, _DEPARTED, "slack:ballot:objected", "slack:objection:withdrawn"}
 """Each of these has its own notice in the channel."""
 _CHANGES_RESULT = {
     *_CHANGES_OUTCOME,
@@ -103,6 +105,8 @@ def _is_news(event: PendingEvent) -> bool:
     if event.type == _ENTRY_HELD:  # An appointment is asked about with the entry that relies on it.
         return bool(event.data["kind"] != EntryKind.APPOINTMENT.value)
     if event.type == DENIED:  # One that was made before the decision is part of its first result.
+        return "disputed" in event.data
+    if event.type == _DEPARTED:  # Most results do not rest on the member who left.
         return "disputed" in event.data
     if event.type in _RESULT_ANSWERS:  # A correction that restores a motion has yet to count it.
         return "result" in event.data
@@ -159,6 +163,8 @@ def settle_body(tx: Transaction, body: str, decisions: set[str]) -> None:
         update_agendas(tx, body)
     settle_cover(tx, body)
     for decision in unsettled:
+        apply_period_proxies(tx, decision)
+        ask_proxy_holders(tx, decision)
         send_missed_proposal(tx, decision)
 
 

@@ -101,7 +101,7 @@ readings:
   - name: ratified-by-the-next-meeting
     number: 22
     clause: "3.2.6"
-    words: A decision between meetings applies provisionally once carried. It falls if the next meeting does not ratify it.
+    words: A decision between meetings applies provisionally once carried. It falls if the next meeting does not ratify it. Anything that it rescinded stays stopped, and needs a new vote.
     setting: channels.remote.needs_ratification
   - name: urgent-is-the-lead-in-person
     number: 30

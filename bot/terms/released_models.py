@@ -14,6 +14,7 @@ RELEASED_MODELS = frozenset(
         *("7dc4a8399144", "e0f37071a677"),  # 0.4.0
         *("bfbbbf042ce3", "40496fbad3b5", "b32e3c20067a"),  # 0.5.0 and 0.6.0
         *("ebdba84ac120", "1327f6396676", "43561d90fbd4"),  # 0.7.0
+        *("066ca87bb216", "2dc055305ff6", "7d3afee0f2f5"),  # 0.8.0
     }
 )
 """The hash of each model in `SHIPPED`, beside the release that first had it. A test names any that is missing."""

@@ -53,8 +53,7 @@ class Tongue:
     """The time zones of the people who will read this, as far as they are known."""
     cites_every_clause: bool = False
     """Whether a finding always ends with its section's clause, as in papers whose released wording must not change."""
-    time_separator: str = ":"
-    """What comes between the hours and minutes in an English time of day."""
+    is_for_minutes: bool = False
     currency: str = STERLING
     """The currency of the committee that is being described. A view that shows amounts sets it with `in_currency`."""
 
@@ -63,8 +62,8 @@ class Tongue:
         return self if currency == self.currency else replace(self, currency=currency)
 
     def for_minutes(self) -> Self:
-        """Return the same words for minutes, in which clerks write 7.30pm."""
-        return replace(self, time_separator=".")
+        """Return the same words for minutes, in which clerks write 7.30pm, and a status must stay true."""
+        return replace(self, is_for_minutes=True)
 
     def as_released(self) -> Self:
         """Return the same words for a paper that is rendered afresh each time, and must read as it always did."""
@@ -228,7 +227,8 @@ class Tongue:
             return f"{local:%H:%M}"
         if local == MIDDAY:
             return self.say("midday")
-        minutes = f"{self.time_separator}{local:%M}" if local.minute else ""
+        separator = "." if self.is_for_minutes else ":"
+        minutes = f"{separator}{local:%M}" if local.minute else ""
         return f"{local.hour % 12 or 12}{minutes}{'am' if local < MIDDAY else 'pm'}"
 
     def _tomorrow(self, zone: str) -> dt.date:

@@ -13,7 +13,6 @@ from bot.rules.terms.titles import each
 from bot.text.welsh import PERSON
 
 _LINE_ENDS = re.compile(r"\r\n|[\r\x0b\x0c\x85\u2028\u2029]")
-_SPACES = re.compile(r"\s+")
 _MANY_LINES = re.compile(r"\n{3,}")
 _UNASSIGNED = frozenset({"Cn"})
 _MAX_COMBINING_MARKS = 4
@@ -49,7 +48,7 @@ def clean(text: str) -> str:
 
 def one_line(text: str) -> str:
     """Clean text and collapse it to one line, for a title, a name or a label."""
-    return _SPACES.sub(" ", clean(text)).strip()
+    return " ".join(clean(text).split())
 
 
 def width(text: str) -> int:

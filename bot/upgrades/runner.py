@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING
 
 import structlog
 
+from bot.services.documents.confidential_files import recall_earlier_files
 from bot.upgrades import drafts, records, steps
 from bot.upgrades.steps import PendingUpgrade, complete
 from storage.database.failures import FrozenError, NotStoredError
@@ -51,6 +52,7 @@ STEPS = (
     Step("states", partial(complete, steps.store_states)),
     Step("fingerprints", steps.fingerprint_rows, needs_server=True),
     Step(drafts.STEP, drafts.convert_draft, needs_server=True),
+    Step("files", partial(complete, recall_earlier_files), needs_server=True),
     _make_notice_step("standing-deputies", steps.ask_about_standing_deputies),
     _make_notice_step("balances", steps.announce_changed_balances),
     _make_notice_step("members", steps.ask_to_check_members),

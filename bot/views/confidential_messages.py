@@ -2,7 +2,7 @@
 
 `render_to_keep` reduces a direct message to its notification or its public part. The window renders the outbox row
 again for its reader, so a view needs no care, except over its `text`. A message that stores a title needs a reader in
-`bot.services.briefs.messages`.
+`bot.services.briefs.messages`. A message about its reader's own vote leads to Details instead.
 """
 
 from collections.abc import Sequence
@@ -12,6 +12,7 @@ from bot.services.briefs.decision import DecisionBrief
 from bot.services.briefs.meeting import MeetingBrief
 from bot.services.briefs.messages import CurrentData, ItemRequest
 from bot.services.checks.visibility import redact
+from bot.services.reminders.standing_messages import is_standing
 from bot.text import Words
 from bot.views.components.blocks import (
     BLOCKS_IN_MESSAGE,
@@ -27,14 +28,16 @@ from bot.views.components.blocks import (
     top_text,
 )
 from bot.views.components.form import modal
-from bot.views.components.message_parts import OPEN_MESSAGE, WINDOW
+from bot.views.components.message_parts import OPEN_MESSAGE, WINDOW, is_repeated
 from bot.views.decisions.next_steps import NextSteps
+from bot.views.decisions.wording import name_reason
 from bot.views.meetings.confidentiality import redact_for_notification
 from bot.views.messages import Subject, render
 from bot.views.notifications import write_notification
+from bot.views.votes.standing import describe_standing, name_button
 from storage.facts import OutboxMessage
 from storage.message_kinds import has_trait
-from storage.message_traits import Privacy, Sending
+from storage.message_traits import Privacy, Request, Sending
 
 
 def render_to_keep(message: OutboxMessage, about: Subject | None, languages: tuple[Words, ...]) -> Message | None:
@@ -43,7 +46,7 @@ def render_to_keep(message: OutboxMessage, about: Subject | None, languages: tup
     whole = render(kind, about, message.data, languages, again=again)
     if whole is None or has_trait(kind, Sending.ANSWER):
         return whole
-    offer = _offer_window(message.id, languages)
+    offer = _offer_window(message.id, [words.say("button-read-confidential") for words in languages])
     if (redacted := _redact(about)) is not None:
         public = render(kind, redacted, message.data, languages, again=again)
         if public == whole:
@@ -53,9 +56,35 @@ def render_to_keep(message: OutboxMessage, about: Subject | None, languages: tup
         return _render_notice(public.text, offer) if isinstance(about, CurrentData) else _add_offer(public, offer)
     if not _is_confidential(message, about):
         return whole
+    if isinstance(about, DecisionBrief) and is_about_own_vote(message, about):
+        return _render_own_vote(message, about, whole, languages)
     text = write_notification(about, whole, languages)
     instructions = (line for line in _list_instructions(kind, about, languages) if line not in text)
     return _render_notice("\n".join([text, *instructions]), offer)
+
+
+def is_about_own_vote(message: OutboxMessage, brief: DecisionBrief) -> bool:
+    """Return whether Details has all that a message would show in a window. A chair's action has no vote."""
+    if brief.terms.channels[brief.decision.channel].alone:
+        return False
+    return has_trait(message.kind, Request.IN_DETAILS) or is_standing(message, brief.nominations)
+
+
+def _render_own_vote(
+    message: OutboxMessage, brief: DecisionBrief, whole: Message, languages: tuple[Words, ...]
+) -> Message:
+    """Say where the reader stands, or else give the message's own notification. Both have the public reason."""
+    languages = tuple(words.in_currency(brief.terms.currency).naming(brief.held) for words in languages)
+    if is_standing(message, brief.nominations) and not is_repeated(message.kind, brief, message.data):
+        lines = (line for words in languages for line in describe_standing(brief, message.data, words))
+        text = top_text(list(lines))
+    else:
+        text = write_notification(brief, whole, languages)
+        reasons = (top_text([name_reason(brief, words)]) for words in languages)
+        text = "\n".join([text, *(reason for reason in reasons if reason not in text)])
+    is_for_proxy = has_trait(message.kind, Request.PROXY_VOTE) or message.kind == "proxy-receipt"
+    labels = [name_button(brief, words, is_for_proxy=is_for_proxy) for words in languages]
+    return _render_notice(text, _offer_window(message.id, labels))
 
 
 def _redact(about: object) -> DecisionBrief | MeetingBrief | CurrentData | None:
@@ -90,9 +119,8 @@ def _list_instructions(kind: str, about: object, languages: Sequence[Words]) -> 
     return [top_text([NextSteps(about, about.outcome, words).get_payment_instruction()]) for words in languages]
 
 
-def _offer_window(ident: str, languages: Sequence[Words]) -> Block:
-    label = " / ".join(words.say("button-read-confidential") for words in languages)
-    return actions("confidential", button(OPEN_MESSAGE, label, ident))
+def _offer_window(ident: str, labels: Sequence[str]) -> Block:
+    return actions("confidential", button(OPEN_MESSAGE, " / ".join(labels), ident))
 
 
 def _render_notice(text: str, offer: Block) -> Message:

@@ -18,6 +18,7 @@ from bot.services.briefs.meeting import MeetingBrief
 from bot.services.briefs.messages import CurrentData, ItemRequest
 from bot.services.decisions.editing import MORE_TIME
 from bot.services.decisions.reminders import OPENED
+from bot.services.documents.attachments import Attachment
 from bot.services.duties.duty import OF_THE_TERMS
 from bot.services.participants.viewers import Seated
 from bot.services.reminders.digests import DigestBrief, DigestLine
@@ -32,7 +33,7 @@ from bot.views.decisions.wording import by_when, read_in
 from bot.views.duties.tasks import WITHOUT_DAY
 from bot.views.email_subjects import shorten
 from bot.views.email_urgency import describe_urgency
-from bot.views.meetings.confidentiality import redact_for_email
+from bot.views.meetings.confidentiality import redact_for_email, remove_public_titles
 from bot.views.messages import render
 from storage.facts import DecisionState
 from storage.message_kinds import get_weight, has_trait
@@ -141,11 +142,20 @@ def write_text(kind: str, about: Subject, data: Data, words: Words) -> str | Non
     return f"{words.say('email-reminder')}: {text}" if is_reminder else text
 
 
+def list_not_attached(attachments: Sequence[Attachment], words: Words) -> str:
+    """Name the open papers and minutes that an email has no room for."""
+    titles = (
+        own(row.brief.uploads[0].upload.title, 100) if row.brief.uploads else words.say("document-minutes")
+        for row in attachments
+    )
+    return as_text(words.say("email-not-attached", files="; ".join(dict.fromkeys(titles))))
+
+
 def _hide_private(kind: str, about: Subject, data: Data, words: Words) -> tuple[Subject, Data]:
     if isinstance(about, CurrentData):
         return None, about.public
-    if kind == "agenda" and isinstance(about, MeetingBrief):
-        return redact_for_email(about), data
+    if isinstance(about, MeetingBrief):
+        return (redact_for_email if kind == "agenda" else remove_public_titles)(about), data
     if isinstance(about, DigestBrief):
         return replace(about, lines=tuple(_hide_private_task(line, words) for line in about.lines), settled=()), data
     return about, data
@@ -165,7 +175,7 @@ def _describe_own_proposal(kind: str, text: str, data: Data, words: Words, *, is
 def is_superfluous(kind: str, about: Subject, data: Data) -> bool:
     """Return whether a confirmation of the reader's own act is out of date, or another email gives it."""
     if kind == "cover-requested":  # The email about their apologies says whom they asked.
-        return bool(data.get("meeting_id")) and not data.get("cuts_short_until")
+        return bool(data.get("meeting_id"))
     if not has_trait(kind, Mail.RECEIPT):
         return False
     current = (

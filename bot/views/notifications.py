@@ -61,13 +61,13 @@ def write_notification(about: object, message: Message, languages: Sequence[Word
 
 
 def _quotes(text: str, brief: DecisionBrief, languages: Sequence[Words]) -> bool:
-    """Return whether a message's `text` gives a decision's title, wording or cost."""
+    """Return whether a message's `text` gives a decision's title or wording, or any sum of money."""
     secrets = [own(words.called(part)) for words in languages for part in (brief.decision.title, brief.decision.text)]
-    secrets += [
-        words.in_currency(brief.terms.currency).money(brief.amount_pence) for words in languages if brief.amount_pence
-    ]
-    openings = (re.escape(as_text(secret[:_OPENING_LENGTH])) for secret in secrets if secret)
-    return any(re.search(rf"(?<!\w){opening}", " ".join(text.split())) for opening in openings)
+    patterns = [rf"(?<!\w){re.escape(as_text(secret[:_OPENING_LENGTH]))}" for secret in secrets if secret]
+    # Any sum gives something away, such as the part that was already committed.
+    one_pound = (as_text(words.in_currency(brief.terms.currency).money(100)) for words in languages)
+    patterns += [re.escape(amount).replace("1", r"\d") for amount in one_pound]
+    return any(re.search(pattern, " ".join(text.split())) for pattern in patterns)
 
 
 def as_rich_text(message: Message) -> Message:

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from operator import itemgetter
 from typing import Any, Protocol
-from weakref import WeakKeyDictionary
+from weakref import finalize
 
 from sqlalchemy import ClauseElement, ColumnClause, Dialect, Table, UpdateBase
 from sqlalchemy.dialects import postgresql, sqlite
@@ -99,7 +99,8 @@ class _Compiled:
         return [*zip(*columns, strict=True)]
 
 
-_COMPILED: dict[str, WeakKeyDictionary[Sql, _Compiled]] = defaultdict(WeakKeyDictionary)
+_COMPILED: dict[str, dict[int, _Compiled]] = defaultdict(dict)
+"""By dialect and the statement's `id`. Every query looks here, and a `WeakKeyDictionary` is several times slower."""
 
 
 def build_sql(sql: Sql, dialect: Dialect) -> ClauseElement:
@@ -112,9 +113,10 @@ def build_sql(sql: Sql, dialect: Dialect) -> ClauseElement:
 def compile_sql(sql: Sql, dialect: Dialect) -> _Compiled:
     """Compile a statement once, and remember it for as long as the statement exists."""
     known = _COMPILED[dialect.name]
-    compiled = known.get(sql)
+    compiled = known.get(id(sql))
     if compiled is None:
-        compiled = known[sql] = _compile(build_sql(sql, dialect), dialect)
+        compiled = known[id(sql)] = _compile(build_sql(sql, dialect), dialect)
+        finalize(sql, known.pop, id(sql), None)
     return compiled
 
 

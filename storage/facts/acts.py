@@ -84,6 +84,15 @@ class Redraw(IntEnum):
     """Its subject changed, and it belongs to anyone else."""
 
 
+class Turn(IntEnum):
+    """Whether a message's next redraw hides words. A lower value is delivered first, whatever its `Redraw`."""
+
+    HIDES_FROM_OUTSIDER = 0
+    """Someone who may not read the words can see them now."""
+    HIDES_FROM_READER = 1
+    ORDINARY = 2
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OutboxMessage:
     """A message in the outbox. `kind` names its view, which is rendered when the message is sent."""
@@ -112,6 +121,7 @@ class OutboxMessage:
     sent_hash: str = ""
     """The hash of what Slack shows, or empty if the message has never been sent."""
     redraw: int = Redraw.NO
+    turn: int = Turn.ORDINARY
 
 
 class AuditEvent(Fact):
@@ -274,6 +284,7 @@ class Outbox(Numbered, table=True):
     redraw: int = Field(sa_column=Column(Integer, nullable=False, server_default="0"))
     asked_at: datetime | None = column(Instant(), nullable=True)
     downtime_seconds: int | None = None
+    turn: int = Field(sa_column=Column(Integer, nullable=False, server_default="2"))
     __table_args__ = (
         UniqueConstraint("team", "key"),
         owned("bodies", "body"),
@@ -287,7 +298,7 @@ class Outbox(Numbered, table=True):
         Index("ix_outbox_recipient", "to", "id"),
         where("decision IS NOT NULL", "ix_outbox_decision", "team", "decision", "to", "kind"),
         where("meeting IS NOT NULL", "ix_outbox_meeting", "team", "meeting", "to"),
-        where("state = 'pending' AND redraw > 0", "ix_outbox_redraws", "redraw", "ready_at", "number"),
+        where("state = 'pending' AND redraw > 0", "ix_outbox_redraws", "turn", "redraw", "ready_at", "number"),
         where(REQUESTS, "ix_outbox_requests", "team", "decision"),
         where(RULING_REQUESTS, "ix_outbox_rulings", "team", "body"),
     )

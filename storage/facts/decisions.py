@@ -27,7 +27,7 @@ from bot.rules.parsing.text import MotionTitle, get_stored_title
 from storage.columns import Document, Instant, Kept, Number, Words
 from storage.facts.acting import OfferState
 from storage.facts.base import Fact, Numbered, Row, column, flag, holds, owned, table_of, where
-from storage.facts.departures import Departure, map_reseated
+from storage.facts.departures import Departure, LaterDeparture, map_reseated
 from storage.facts.meetings import AgendaItems, TabledDecisions
 from storage.facts.record_corrections import Hold
 
@@ -92,6 +92,8 @@ class Body(Fact):
     """
     public: bool = flag(default=False)
     """Whether its decisions and approved minutes may be published."""
+    attaches_files: bool = flag(default=False)
+    """Whether emails to its people outside Slack have its open papers and minutes attached."""
 
 
 class Bodies(Body, table=True):
@@ -237,9 +239,16 @@ class Decision(Fact):
     """The member whom the Chair last named to stand in on this vote between meetings. The log has any before."""
     stand_in_seat: str | None = None
     departures: tuple[Departure, ...] | None = column(Kept(tuple[Departure, ...]), default=None)
-    """The departures that were entered after it opened, with an earlier date. Read `Transaction.departures`."""
+    """The departures that were entered after it opened, with an earlier date. Read `Transaction.departures`.
+
+    It is empty, and not None, once they have all been undone, because a ballot may then be a restored copy.
+    """
+    later_departures: tuple[LaterDeparture, ...] | None = column(Kept(tuple[LaterDeparture, ...]), default=None)
+    """Those that were entered after it closed, while it could still be disputed."""
     new_officers: Mapping[str, str] | None = column(Document(), default=None)
     """By an office's seat, the seat of the person who had taken that office when the vote closed."""
+    kept_from: str | None = None
+    """The IDs of the people who must not read it, separated by spaces. Read it through `list_kept_from`."""
 
     uncompared = ("matter",)
     has_own_methods = True
@@ -317,6 +326,10 @@ class Decision(Fact):
             return None
         return max(self.amount_pence or 0, self.replaced_pence or 0, self.reported_pence or 0) or None
 
+    def list_leavers(self, ratified_at: str = "") -> tuple[Departure, ...]:
+        """Return the later departures that affect the vote itself or, given a meeting, its ratification there."""
+        return tuple(row.departure for row in self.later_departures or () if row.ratified_at == ratified_at)
+
     @property
     def names_spending(self) -> bool:
         """Whether it has a cost, stated or not, or a member reported one. A rescission only inherits the rule."""
@@ -341,6 +354,7 @@ class Decisions(Decision, table=True):
         Index(None, "team", "body", "opened_at"),
         Index(None, "team", "again_of"),
         Index(None, "team", "matter"),
+        where("kept_from IS NOT NULL", "ix_decisions_kept", "team", "body"),
         Index("ix_decisions_newest", "team", "body", "state", "opened_at", "id"),
     )
 
@@ -397,6 +411,11 @@ class CastBallotFact(Fact):
     """Whether the voter cast it on the web page, and not in Slack."""
 
     has_own_methods = True
+
+    def is_copy_of(self, other: CastBallotFact) -> bool:
+        """Return whether this is the same vote under another reference, stored when a departure was reviewed."""
+        is_same_act = (self.cast_by, self.cast_at, self.action_ts) == (other.cast_by, other.cast_at, other.action_ts)
+        return is_same_act and self.choice is other.choice and self.id != other.id
 
 
 class Ballots(CastBallotFact, Numbered, table=True):

@@ -1,4 +1,4 @@
-"""A departure that was entered after its day, as it affects one vote or meeting."""
+"""How a departure affects one vote or meeting, if it was entered after the person's last day."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -24,6 +24,30 @@ class Departure:
     def covers(self, at: datetime) -> bool:
         """Return whether something that they did at this moment was done after they had left."""
         return self.left_at <= at <= self.until
+
+    @property
+    def key(self) -> tuple[str, str, datetime]:
+        """What identifies it, whoever is later named as the successor."""
+        return self.person, self.seat, self.left_at
+
+    def removes(self, seat: str, person: str) -> bool:
+        """Return whether someone who took part in a seat was the leaver, or their deputy."""
+        if self.seat and seat == self.seat:
+            return person != self.successor
+        return person == self.person and not self.has_other_role
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LaterDeparture:
+    """A departure that was entered after a decision had closed. The count still includes the member."""
+
+    departure: Departure
+    ratified_at: str
+    """The meeting whose answer on ratification it affects, or "" if it affects the vote itself."""
+
+    @property
+    def entered_at(self) -> datetime:
+        return self.departure.until
 
 
 def map_reseated(departures: Iterable[Departure]) -> dict[str, str | None]:

@@ -8,7 +8,7 @@ from sqlalchemy import ForeignKeyConstraint, Index, String, Text, UniqueConstrai
 from sqlmodel import Field
 
 from storage.columns import Document, Instant, Words
-from storage.facts.base import EMPTY, Fact, Numbered, column, holds, owned
+from storage.facts.base import EMPTY, Fact, Numbered, column, holds, owned, where
 
 
 class SittingState(StrEnum):
@@ -112,6 +112,8 @@ class Sitting(Fact):
     """The current agenda item."""
     agenda_agreed_at: datetime | None = column(Instant(), default=None)
     papers_sent_at: datetime | None = column(Instant(), default=None)
+    not_taken: str | None = None
+    """The due business that its write-up left out: the IDs of matters and of minuted meetings, separated by spaces."""
     """When someone confirmed that the agenda and papers had been sent."""
     financial_log: str | None = column(Text(), default=None)
     """The text confirmed before the meeting closed. Empty if there is nothing to record, or None if unconfirmed."""
@@ -271,7 +273,10 @@ class AgendaItem(Fact):
     renamed_at: datetime | None = column(Instant(), default=None)
     """When a new title was last typed."""
     progress: str = column(String(), default="", server_default=EMPTY)
-    """How far "Run meeting" has got where no other fact says so: "discussion", "motion", "hands" or "not-reached"."""
+    """How far "Run meeting" has got where no other fact says so.
+
+    It is "discussion", "motion", "hands", "not-reached" or "no-outcome".
+    """
     motion_text: str | None = column(Text(), default=None)
     """A motion that is waiting for the choice of how to decide it. It is not part of the record until then."""
     motion_cost: str | None = column(Text(), default=None)
@@ -315,9 +320,23 @@ class AgendaItem(Fact):
     """
     letter: str | None = None
     """What names it while it is confidential and has no number. Show it through `label_items`."""
+    kept_from: str | None = None
+    """The IDs of the people who must not read it, separated by spaces. Read it through `list_kept_from`."""
+    line_titles: str | None = column(Text(), default=None)
+    """If Quorate added it: the lines of a notice or pasted agenda that were said to be this item, one per line.
+
+    None if someone proposed it, or it is from before 0.9.0.
+    """
+    takes_decisions: bool | None = None
+    """Whether ratifications and chair's actions go under it."""
 
     uncompared = ("matter",)
     has_own_methods = True
+
+    @property
+    def titles_in_notice(self) -> tuple[str, ...]:
+        """The titles by which a notice may name it. A line that only resembles an automatic item is other business."""
+        return self.titles if self.line_titles is None else tuple(self.line_titles.splitlines())
 
     @property
     def titles(self) -> tuple[str, ...]:
@@ -332,6 +351,7 @@ class AgendaItems(AgendaItem, table=True):
         Index(None, "team", "meeting", "place"),
         Index(None, "team", "matter"),
         Index(None, "team", "body", "deferred_until"),
+        where("kept_from IS NOT NULL", "ix_agendaitems_kept", "team", "body"),
         holds("kind", "kind IN ('declarations', 'minutes', 'ratification', 'noting', 'matter', 'standing')"),
         holds("state", "state IN ('proposed', 'accepted', 'not-taken', 'done', 'deferred', 'referred')"),
     )

@@ -12,6 +12,8 @@ from storage.facts.base import Fact, column, holds, owned, where
 BY_URGENT_VOTE, BY_MEETING = "urgent-vote", "meeting"
 PART_TWO, PUBLIC = "part_two", "public"
 """The question about which lines of an agenda are confidential, and the answer that none is."""
+PUBLIC_LINES, MATCHED = "public_lines", "matched"
+"""In a drafted meeting: the public lines of an agenda that has others, and the matters that its lines stand for."""
 
 
 class Proposal(Fact):
@@ -41,10 +43,12 @@ class Proposal(Fact):
     form: Mapping[str, object] | None = column(Document(), default=None)
     """The other answers needed to start the vote or call the meeting, by field name. None if it has none."""
 
+    order_by = ("proposed_at", "id")
+
     @property
     def has_confidential_lines(self) -> bool:
         """Whether it drafts a meeting whose agenda has a Part II."""
-        return self.get_answer(PART_TWO) not in ("", PUBLIC)
+        return self.get_answer(PART_TWO) not in ("", PUBLIC) or PUBLIC_LINES in (self.form or {})
 
     def get_answer(self, name: str) -> str:
         return str((self.form or {}).get(name, ""))

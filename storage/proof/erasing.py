@@ -155,7 +155,7 @@ class ErasureQueries(SearchQueries):
             if is_stale and not has_trait(kind, Edits.WOULD_RESEND) and "pass" not in data:
                 flagged = json.dumps({**data, AFTER_ERASURE: True}, ensure_ascii=False, separators=(",", ":"))
                 self._write_cell("outbox", "data", {"number": number}, text, flagged)
-                outbox.redraw(self._link, self.team, key=key)
+                outbox.redraw_erased(self._link, self.team, key)
 
     def _add_related(self, idents: set[str]) -> set[str]:
         """Add the decisions that quote these, and the meetings that have them on the agenda."""

@@ -3,9 +3,9 @@
 import json
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
-from functools import cache
+from functools import cache, partial
 from typing import Any
 
 from sqlalchemy import String, Table, Text, bindparam, literal_column, null, or_, select, type_coerce
@@ -15,10 +15,12 @@ from storage.facts.acts import MINUTES_STORED
 from storage.facts.base import METADATA
 from storage.proof.comparing import PAGE_SIZE
 from storage.proof.matching import Phrase, is_slack_id, list_json_text, map_json_text
+from storage.proof.scope import Scope
 from storage.proof.showing import LogExportQueries
 from storage.proof.text_columns import (
     COPIES,
     PERSONAL,
+    SEARCHED,
     SUBJECT_COLUMNS,
     is_about,
     is_json,
@@ -70,6 +72,7 @@ class Target:
     body: str
     instead: str
     words: Phrase
+    scope: Scope = field(default_factory=Scope)
     person: str = ""
     names: Phrase = field(default_factory=Phrase)
     """The person's names that can only mean them. They are erased from the typed text of every body."""
@@ -104,17 +107,24 @@ class Plan:
 
 
 class SearchQueries(LogExportQueries):
-    def describe_target(self, body: str, words: str, person: str, instead: str) -> Target:
+    def add_dependent_rows(self, scope: Scope) -> Scope:
+        """Hide the IDs of the rows that a scope leaves out, by which events, tasks and messages refer to them."""
+        tables = {table: columns for table, columns in SEARCHED.items() if scope.hidden and table not in COPIES}
+        cells = (cell for table, columns in tables.items() for cell in self._read_cells(table, columns, ""))
+        rows = {cell.row["id"] for cell in cells if "id" in cell.row and not _is_searched(scope, cell)}
+        return replace(scope, hidden=scope.hidden | rows)
+
+    def describe_target(self, body: str, words: str, person: str, instead: str, scope: Scope) -> Target:
         """Look up the person's names, and what was recorded about them."""
         if not person:
-            return Target(body=body, instead=instead, words=Phrase(words))
+            return Target(body=body, instead=instead, words=Phrase(words), scope=scope)
         people = dict(self._scan(_SELECT_PEOPLE))
         names = {people.pop(person, ""), *(name for (name,) in self._scan(_SELECT_FORMER_NAMES, person=person))}
         names |= self._list_logged_names(person)
         names = {name for name in names if name not in ("", person, instead) and not name.startswith("[")}
         names |= {bare for name in names if " " in (bare := _TITLE_OR_NOTE.sub("", name))}
         others, emails = "\0".join(people.values()), self._list_own_addresses(person)
-        cells = self._read_personal_cells(person)
+        cells = [cell for cell in self._read_personal_cells(person) if _is_searched(scope, cell)]
         own = [cell for cell in cells if cell.body == body and list_personal_text(cell.table, cell.column, cell.old)]
         texts = [text for cell in own for text in list_personal_text(cell.table, cell.column, cell.old)]
         texts += self._list_logged_reasons(body, person)
@@ -129,6 +139,7 @@ class SearchQueries(LogExportQueries):
             body=body,
             instead=instead,
             words=Phrase(words),
+            scope=scope,
             person=person,
             names=Phrase(*(name for name in names if " " in name and not Phrase(name).is_in(others)), *emails),
             all_names=Phrase(*names, *emails),
@@ -165,11 +176,12 @@ class SearchQueries(LogExportQueries):
         return {name for _, _, name in self.texts_behind(marks)}
 
     def _search(self, target: Target, columns: Mapping[str, tuple[str, ...]]) -> Plan:
-        plan, scope = Plan(target=target, other_interests=target.elsewhere), "" if target.person else target.body
+        plan, body = Plan(target=target, other_interests=target.elsewhere), "" if target.person else target.body
         for table, names in columns.items():
-            cells = self._read_translations(scope) if table == "translations" else self._read_cells(table, names, scope)
+            cells = self._read_translations(body) if table == "translations" else self._read_cells(table, names, body)
             for cell in cells:
-                _plan_cell(plan, cell)
+                if _is_searched(target.scope, cell):
+                    _plan_cell(plan, cell)
         self._search_logs(plan)
         return plan
 
@@ -215,12 +227,11 @@ class SearchQueries(LogExportQueries):
                 break
             for kind, _, entry in self.written(body):
                 event = entry.decode()
-                for name, mark in _MARK.findall(event) if texts else ():
-                    text = texts.pop(mark, None)
-                    is_prose = name not in _NOT_PROSE and kind != MINUTES_STORED
-                    if text is not None and is_prose and _is_erased_text(target, body, kind, event, text):
-                        plan.marks.setdefault(body, set()).add(mark)
-                if is_searched and _holds_in_plain(target, body, event):
+                marks = _take_marks(target, body, kind, event, texts)
+                is_plain = is_searched and _holds_in_plain(target, body, event)
+                if marks and target.scope.has_event(body, kind, event):
+                    plan.marks.setdefault(body, set()).update(marks)
+                if is_plain and target.scope.has_event(body, kind, event):
                     plan.log_entries.append(datetime.fromisoformat(json.loads(event)["at"]))
         for mark, text in texts.items():  # No log refers to these.
             if any(phrase.is_in(text) for phrase in target.list_phrases("")):
@@ -240,6 +251,13 @@ class SearchQueries(LogExportQueries):
             yield from page
 
 
+def _is_searched(scope: Scope, cell: Cell) -> bool:
+    """A translation's row doesn't name the business that uses it."""
+    return not scope.hidden or scope.has_cell(
+        cell.table, cell.column, {"decision": cell.decision, "item": cell.item, **cell.row}, cell.body
+    )
+
+
 def _plan_cell(plan: Plan, cell: Cell) -> None:
     target = plan.target
     phrases = target.list_phrases(cell.body)
@@ -251,7 +269,7 @@ def _plan_cell(plan: Plan, cell: Cell) -> None:
     if is_own_row and cell.column in PERSONAL[cell.table]:
         new = replace_personal_text(cell.table, cell.column, cell.old, target.instead)
     elif any(phrase.may_be_in(cell.old) for phrase in (*phrases, target.all_names)):
-        new = _rewrite(cell, phrases, target.instead)
+        new = _rewrite(target.scope, cell, phrases, target.instead)
         plan.similar += cell.table not in COPIES and _keeps_similar(target, cell, phrases)
     else:
         new = cell.old
@@ -260,18 +278,26 @@ def _plan_cell(plan: Plan, cell: Cell) -> None:
         plan.cells.append(Cell(table=cell.table, column=cell.column, row=cell.row, old=cell.old, new=new, **about))
 
 
-def _rewrite(cell: Cell, phrases: list[Phrase], instead: str) -> str:
+def _rewrite(scope: Scope, cell: Cell, phrases: list[Phrase], instead: str) -> str:
     def change(text: str) -> str:
         for phrase in phrases:
             text = phrase.replace(text, "\0")  # The replacement itself must not be searched.
         return text.replace("\0", instead)
 
-    return map_json_text(cell.old, change) if is_json(cell.table, cell.column) else change(cell.old)
+    change_part = partial(map_json_text, change=change) if is_json(cell.table, cell.column) else change
+    return scope.change_readable(f"{cell.table}.{cell.column}", cell.row, cell.old, change_part)
 
 
 def _keeps_similar(target: Target, cell: Cell, phrases: list[Phrase]) -> bool:
-    rest = _rewrite(cell, phrases, " | ")
-    texts = list_json_text(rest) if is_json(cell.table, cell.column) else [rest]
+    readable: list[str] = []
+
+    def collect(part: str) -> str:
+        readable.append(part)
+        return part
+
+    target.scope.change_readable(f"{cell.table}.{cell.column}", cell.row, cell.old, collect)
+    rests = [_rewrite(Scope(), replace(cell, old=part), phrases, " | ") for part in readable]
+    texts = [text for rest in rests for text in list_json_text(rest)] if is_json(cell.table, cell.column) else rests
     watched = (*phrases, target.all_names)
     return any(phrase.is_in(text) or phrase.is_nearly_in(text) for phrase in watched for text in texts)
 
@@ -281,6 +307,17 @@ def _is_about_person(target: Target, cell: Cell) -> bool:
         return False
     is_theirs = target.person in (cell.row.get("to"), cell.row.get("person"))
     return is_theirs or any(f'"{ident}"' in cell.old for ident in (target.person, *target.declarations))
+
+
+def _take_marks(target: Target, body: str, kind: str, event: str, texts: dict[str, str]) -> set[str]:
+    """Remove an event's commitments from `texts`, and return those whose texts have something to erase."""
+    marks = set()
+    for name, mark in _MARK.findall(event) if texts else ():
+        text = texts.pop(mark, None)
+        is_prose = name not in _NOT_PROSE and kind != MINUTES_STORED
+        if text is not None and is_prose and _is_erased_text(target, body, kind, event, text):
+            marks.add(mark)
+    return marks
 
 
 def _is_erased_text(target: Target, body: str, kind: str, event: str, text: str) -> bool:

@@ -1,6 +1,7 @@
 """Leases outbox messages to senders: oldest first, one per recipient, and each to only one sender.
 
-Redraws have a queue of their own, so that however many there are, no other message waits for them.
+Redraws have a queue of their own, so that however many there are, no other message waits for them. In it, those that
+hide words come first.
 """
 
 from collections.abc import Sequence
@@ -17,7 +18,7 @@ from storage.queries.outbox import PENDING, TABLE
 
 _COLUMNS = (
     *("team", "id", "key", "kind", "body", "to", "decision", "data", "reminder", "attempts"),
-    *("tried_at", "sent_channel", "sent_ts", "version", "taken", "sent_hash", "redraw"),
+    *("tried_at", "sent_channel", "sent_ts", "version", "taken", "sent_hash", "redraw", "turn"),
 )
 FRONT_SIZE = 64
 """How many of the oldest messages to try before searching the backlog recipient by recipient.
@@ -73,7 +74,9 @@ _FROM_FRONT = _lock_oldest(
     )
 )
 _BY_RECIPIENT = _lock_oldest(_claimable.where(TABLE.c.number.in_(select(_first_per_recipient().c.number))))
-_REDRAWS = _lock_oldest(_claimable.where(TABLE.c.redraw > _ZERO).order_by(TABLE.c.redraw))
+_is_redraw = and_(TABLE.c.redraw > _ZERO, TABLE.c.turn >= _ZERO)
+"""Every turn passes. SQLite chooses the index of redraws only if its first column has a condition."""
+_REDRAWS = _lock_oldest(_claimable.where(_is_redraw).order_by(TABLE.c.turn, TABLE.c.redraw))
 _people = t.table_of(t.People).c
 _outside = select(_people.team, _people.id).where(_people.kind == literal_column(f"'{PersonKind.OUTSIDE.value}'"))
 _is_email = or_(tuple_(TABLE.c.team, TABLE.c.to).in_(_outside), TABLE.c.kind == literal_column("'minutes-copy'"))

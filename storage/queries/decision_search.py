@@ -237,6 +237,7 @@ def _may_have(outcome: LogOutcome) -> ColumnElement[bool]:
     may_differ = or_(
         _row.unsettled,
         _row.hold.is_not(None),
+        _row.later_departures.is_not(None),
         _has(signatures, signatures.c.signed == false()),
         *map(_has, (denials, answers)),
         _has(conflicts, conflicts.c.ruled_at > _row.closed_at),

@@ -7,9 +7,10 @@ Use `stored_title` for hashes, exports, new agenda items and comparisons with ot
 import json
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
+from datetime import datetime
 from typing import Any
 
-from sqlalchemy import bindparam, func, insert, select, text, update
+from sqlalchemy import bindparam, func, insert, or_, select, text, update
 
 from bot.rules.terms.bands import at_cost
 from bot.rules.terms.parts import Terms, as_for
@@ -58,10 +59,29 @@ _SELECT_TEXTS = (
     .where(_table.c.team == bindparam("team"), among(_table.c.body), IS_ON_RECORD)
     .order_by(_table.c.opened_at.desc(), _table.c.id.desc())
 )
+_SELECT_COMMITTED = Decision.select().where(_table.c.body == bindparam("body"), _table.c.committed_pence.is_not(None))
 _SELECT_UNSETTLED = (
     Decision.select()
     .where(_table.c.body == bindparam("body"), text("unsettled"))
     .order_by(_table.c.opened_at.desc(), _table.c.id.desc())
+)
+_ratifications = table_of(t.Ratifications)
+_answered_since = select(_ratifications.c.decision).where(
+    _ratifications.c.team == bindparam("team"), _ratifications.c.at >= bindparam("since")
+)
+_SELECT_FOR_DEPARTURES = (
+    select(_table.c.id)
+    .where(_table.c.team == bindparam("team"), _table.c.body == bindparam("body"))
+    .where(text("state = 'closed'"), _table.c.withdrawn_at.is_(None))
+    .where(
+        or_(
+            _table.c.closed_at >= bindparam("since"),
+            _table.c.id.in_(_answered_since),
+            _table.c.casting_until >= bindparam("since"),
+            _table.c.later_departures.is_not(None),
+        )
+    )
+    .order_by(_table.c.id)
 )
 _SET_UNSETTLED = (
     update(_table)
@@ -201,6 +221,10 @@ class DecisionQueries(PeopleQueries):
             for *columns, translated in rows
         ]
 
+    def decisions_with_committed_amounts(self, body: str) -> tuple[Decision, ...]:
+        """Return a body's decisions on which an amount was recorded as already spent."""
+        return self._in_languages(self._all(Decision, _SELECT_COMMITTED, body=body))
+
     def unsettled(self, body: str) -> tuple[Decision, ...]:
         """List a body's decisions that may still need follow-up, however old they are, newest first."""
         return self._in_languages(self._remember(self._all(Decision, _SELECT_UNSETTLED, body=body)))
@@ -236,8 +260,12 @@ class DecisionQueries(PeopleQueries):
         return self._departures.get(decision, ())
 
     def set_departures(self, decision: str, departures: tuple[Departure, ...]) -> None:
-        self.update_decision(decision, departures=departures or None)
+        self.update_decision(decision, departures=departures)
         self._departures[decision] = departures
+
+    def ids_for_departures(self, body: str, since: datetime) -> list[str]:
+        """List the closed decisions that were still being decided at `since`, or already have a later departure."""
+        return [ident for (ident,) in self._link.rows(_SELECT_FOR_DEPARTURES, team=self.team, body=body, since=since)]
 
     def electorate(self, decision: str) -> tuple[Elector, ...]:
         """Return every seat with its member when the decision opened, allowing for departures entered since."""

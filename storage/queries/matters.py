@@ -1,6 +1,6 @@
 """Queries for a matter: its votes, its agenda items, the interests declared in them, and the rulings."""
 
-from sqlalchemy import bindparam, select, update
+from sqlalchemy import bindparam, select, union_all, update
 
 from storage.facts import AgendaItem, Conflict, Decision, InError, ItemConflict, MatterRuling
 from storage.facts.base import table_of
@@ -39,6 +39,14 @@ _SELECT_DECLARED = tuple(
     )
     for entries, occasions, key in ((_conflicts, _decisions, "decision"), (_item_conflicts, _items, "item"))
 )
+_SELECT_KEPT = union_all(
+    *(
+        select(table.c.matter, table.c.kept_from).where(
+            table.c.team == bindparam("team"), table.c.body == bindparam("body"), table.c.kept_from.is_not(None)
+        )
+        for table in (_items, _decisions)
+    )
+)
 _SELECT_RULINGS = MatterRuling.select().where(_rulings.c.matter == _matter).order_by(_rulings.c.number)
 _MERGES = tuple(
     (
@@ -75,6 +83,13 @@ class MatterQueries(MeetingQueries):
     def matters_declared_by(self, person: str) -> set[str]:
         """Return the matters in which a person has an entry for an interest, whatever the ruling."""
         return {row[0] for query in _SELECT_DECLARED for row in self._link.rows(query, team=self.team, declarer=person)}
+
+    def kept_from(self, body: str) -> dict[str, set[str]]:
+        """Return, by matter, the people whom any of its items or decisions is kept from."""
+        people: dict[str, set[str]] = {}
+        for matter, listed in self._link.rows(_SELECT_KEPT, team=self.team, body=body):
+            people.setdefault(matter, set()).update(listed.split())
+        return people
 
     def mark_in_error(self, entry: Conflict | ItemConflict, state: InError | None) -> None:
         """Record how the request to withdraw an interest stands, in one occasion's entry."""

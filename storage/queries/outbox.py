@@ -15,7 +15,7 @@ from storage import tables as t
 from storage.database.batch_reads import among, listed
 from storage.database.connection import DbConnection, Upsert
 from storage.facts import OutboxMessage
-from storage.facts.acts import ASKING, UNKNOWN, WITHHELD, Redraw
+from storage.facts.acts import ASKING, UNKNOWN, WITHHELD, Redraw, Turn
 
 TABLE: Table = t.table_of(t.Outbox)
 _INSERT_COLUMNS = ("team", "id", "key", "kind", "body", "to", "decision", "meeting", "data", "reminder", "ready_at")
@@ -106,6 +106,8 @@ _forgotten_meanwhile = and_(
     bindparam("sent_hash", type_=TABLE.c.sent_hash.type) != literal_column(f"'{WITHHELD}'"),
 )
 """The message may have been deleted in Slack while it was being sent, so the next edit must still be sent."""
+_is_unchanged = TABLE.c.version == bindparam("by_version", type_=TABLE.c.version.type)
+_ORDINARY: Any = literal_column(str(Turn.ORDINARY.value))
 _MARK_SENT = (
     update(TABLE)
     .where(*_holds_lease)
@@ -119,7 +121,15 @@ _MARK_SENT = (
         attempts=0,
         tried_at=None,
         why="",
-        state=case((TABLE.c.version == bindparam("by_version", type_=TABLE.c.version.type), "sent"), else_="pending"),
+        state=case((_is_unchanged, "sent"), else_="pending"),
+        turn=case((_is_unchanged, _ORDINARY), else_=TABLE.c.turn),
+    )
+)
+_POST_AFRESH = (
+    update(TABLE)
+    .where(*_holds_lease)
+    .values(
+        sent_channel="", sent_ts="", sent_hash="", redraw=_ZERO, leased_until=None, attempts=0, tried_at=None, why=""
     )
 )
 _POSTPONE = (
@@ -216,6 +226,7 @@ _REDRAW_PLACE = (
     .where(TABLE.c.sent_channel == bindparam("by_channel"), TABLE.c.sent_ts == bindparam("by_ts"))
     .values({**REDRAW_VALUES, "sent_hash": literal_column(f"'{UNKNOWN}'")})
 )
+_REDRAW_ERASED = _REDRAW_ONE.values(turn=literal_column(str(Turn.HIDES_FROM_OUTSIDER.value)))
 _FIND_LOCATION = select(TABLE.c.sent_channel, TABLE.c.sent_ts).where(*_of_key, _was_sent)
 _DETACH = update(TABLE).where(*_of_key).values(sent_channel="", sent_ts="", state="sent")
 _PLACE = update(TABLE).where(*_holds_lease).values(sent_channel=bindparam("sent_channel"), sent_ts=bindparam("sent_ts"))
@@ -298,6 +309,12 @@ def redraw(link: DbConnection, team: str, *, decision: str = "", to: str = "", k
     link.posted = True
 
 
+def redraw_erased(link: DbConnection, team: str, key: str) -> None:
+    """Queue a re-render, ahead of other edits, of a message that may have erased words."""
+    link.change(_REDRAW_ERASED, by_team=team, by_key=key)
+    link.posted = True
+
+
 def redraw_place(link: DbConnection, message: OutboxMessage, channel: str, ts: str) -> None:
     """Queue an edit of whichever message is now at a place in Slack, even if it seems to change nothing."""
     link.change(_REDRAW_PLACE, by_team=message.team, by_to=message.to, by_channel=channel, by_ts=ts)
@@ -368,6 +385,12 @@ def mark_sent(
     """
     sent = {"sent_channel": sent_channel, "sent_ts": sent_ts, "by_version": message.version, "rest_until": rest_until}
     return link.change(_MARK_SENT, **_lease_params(message), **sent, sent_hash=message.sent_hash, by_to=message.to) == 1
+
+
+def post_afresh(link: DbConnection, message: OutboxMessage) -> bool:
+    """Make a claimed message wait as a new one, because its copy in Slack has been deleted."""
+    link.posted = True
+    return link.change(_POST_AFRESH, **_lease_params(message)) == 1
 
 
 def postpone(

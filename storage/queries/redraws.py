@@ -8,7 +8,7 @@ to a closed decision also marks the committee's unsigned requests, which show a 
 are never marked.
 """
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -17,7 +17,7 @@ from sqlalchemy import Boolean, and_, bindparam, case, func, literal_column, or_
 from storage import tables as t
 from storage.database.batch_reads import among, listed
 from storage.database.connection import DbConnection, Sql
-from storage.facts.acts import OutboxMessage, Redraw
+from storage.facts.acts import OutboxMessage, Redraw, Turn
 from storage.message_kinds import list_kinds
 from storage.message_traits import Edits, Privacy, Sending
 from storage.queries.outbox import IS_SENT_OR_WAITING, IS_UNCLAIMED, TABLE, build_redraw_values
@@ -205,6 +205,20 @@ _MARK_ANNOUNCED = (
 )
 
 
+_FROM_OUTSIDER: Any = literal_column(str(Turn.HIDES_FROM_OUTSIDER.value))
+_FROM_READER: Any = literal_column(str(Turn.HIDES_FROM_READER.value))
+_hides_from_reader = case((_o.turn == _FROM_OUTSIDER, _o.turn), else_=_FROM_READER)
+_sent_about = {
+    name: (_o.team == _team, _o[name] == bindparam("by_subject"), IS_SENT_OR_WAITING)
+    for name in ("decision", "meeting")
+}
+_SELECT_RECIPIENTS = {name: select(_o.to).where(*about).distinct() for name, about in _sent_about.items()}
+_HIDE_FIRST = {
+    name: update(TABLE).where(*about).values(turn=case((_to_party, _hides_from_reader), else_=_FROM_OUTSIDER))
+    for name, about in _sent_about.items()
+}
+
+
 def _prepare_mark_quoting() -> Sql:
     decisions = (_decisions.team == _team, among(_decisions.id, "by_subjects"))
     of_decisions = select(_decisions.body).where(*decisions)
@@ -224,7 +238,7 @@ def _prepare_mark_quoting() -> Sql:
     is_private = text("""substr("to", 1, 1) NOT IN ('C', 'G')""")
     others: Any = literal_column(str(Redraw.OTHERS.value))
     marked = update(TABLE).where(_o.team == _team, is_quoting, is_private, IS_SENT_OR_WAITING)
-    return marked.values(build_redraw_values(others))
+    return marked.values({**build_redraw_values(others), "turn": _hides_from_reader})
 
 
 def _is_one_of(kinds: tuple[str, ...]) -> Any:
@@ -247,6 +261,8 @@ class Changes:
     """The committees with a change in `MATTER_TABLES`."""
     confidences: set[str] = field(default_factory=set)
     """The decisions and agenda items that were made confidential or open."""
+    hidden: list[tuple[str, str, Callable[[str], bool]]] = field(default_factory=list)
+    """For newly confidential business: "decision" or "meeting", its ID, and a test of whether a person may read it."""
 
     def add(self, facts: Mapping[str, Any]) -> None:
         """Note the decision, meeting and people that an audit event's data or a row refers to."""
@@ -288,6 +304,17 @@ def mark_quoting(link: DbConnection, team: str, changes: Changes) -> None:
     """Mark every direct message that may quote business whose confidentiality has changed, even if it is history."""
     if changes.confidences:
         _mark(link, _MARK_QUOTING, team, by_subjects=listed(sorted(changes.confidences)))
+
+
+def hide_first(link: DbConnection, team: str, changes: Changes) -> None:
+    """Put first the redraws that hide business: those that outsiders can see, and then the rest."""
+    for name, subject, can_read in changes.hidden:
+        recipients = [row[0] for row in link.rows(_SELECT_RECIPIENTS[name], by_team=team, by_subject=subject)]
+        values = {
+            "by_subject": subject,
+            "by_people": listed(sorted(to for to in recipients if to[0] not in "CG" and can_read(to))),
+        }
+        link.at_the_end(("turn", team, repr(values)), _HIDE_FIRST[name], by_team=team, **values)
 
 
 def mark_own(link: DbConnection, team: str, changes: Changes, last_receipt: str = "") -> None:

@@ -66,7 +66,7 @@ def test_the_rules_use_no_float():
 
 def test_only_the_clock_asks_what_time_it_is():
     asking = {"now", "utcnow", "today"}
-    allowed = {"bot/runtime/clock.py", "bot/jobs/scheduler.py", "bot/web/slack_http.py"}
+    allowed = {"bot/runtime/clock.py", "bot/jobs/scheduler.py"}
     for path in SOURCES:
         if _name(path) in allowed or _name(path).startswith(("bot/demo/simulator/", "storage/")):
             continue

@@ -7,9 +7,10 @@ ADVICE = "if this event changes a closed result, list it in bot/services/consequ
 FOLLOWED = consequences._CHANGES_RESULT | consequences._CHANGES_VERSIONS
 
 OTHER_SUBJECTS = """
-    absence account action address agenda attendee body browser calendar-address channel channel-language checkpoint
-    comment confirmation contact cover discussion draft duty earlier guest guidance handover language letterhead members
-    message officer paper parent person petition proposal publishing records report return review rows seat sub-group terms
+    absence account action address agenda attaching attendee body browser calendar-address channel channel-language
+    checkpoint comment confirmation contact cover discussion draft duty earlier guest guidance handover language letterhead
+    members message officer paper parent person petition proposal publishing records report return review rows seat sub-group
+    terms
 """
 """Subjects that are not about how a decision was taken."""
 
@@ -24,8 +25,8 @@ NOT_FOLLOWED = {
     "consensus": "answered",
     "correction": "* applied entered",
     "count": "recorded",
-    "decision": "departures extended funded held made-confidential note-sent paper-removed paper-uploaded papers-attached"
-    " papers-changed proposed put-to-the-meeting recounted released reminded retitled struck-out",
+    "decision": "departures extended funded held kept-from made-confidential note-sent paper-removed paper-uploaded"
+    " papers-attached papers-changed proposed put-to-the-meeting recounted released reminded retitled struck-out",
     "disclosure": "*",
     "entry": "hold-lifted to-confirm",
     "hands": "agreed recorded set-aside",

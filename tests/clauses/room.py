@@ -10,6 +10,7 @@ from bot.demo.simulator.errors import SimulatedUserError
 from bot.services.agenda.automatic_items import update_agendas
 from bot.services.results.write_ups import find_held_batch
 from bot.views.components.message_parts import WINDOW
+from bot.views.votes.details import CALLBACK_ID
 from storage.facts import Act, Meeting
 from tests.support.services.world import Query
 from tests.support.simulated import list_dms
@@ -126,7 +127,7 @@ class Room:
     async def taps_in_confidence(self, who: str, action: str, *, on: str) -> None:
         """Open the confidential message that has this text and button, press the button, and close the window."""
         await self.workspace.answer_in_confidence(f"U0{who}", on, action)
-        if (self.slack.view(f"U0{who}") or {}).get("callback_id") == WINDOW:
+        if (self.slack.view(f"U0{who}") or {}).get("callback_id") in (WINDOW, CALLBACK_ID):
             await self.leaves(who)
 
     async def confirmation(self, who: str, words: str) -> str:

@@ -96,7 +96,7 @@ def find_awaited_voter(workspace: Workspace, vote: str, seat: str) -> str:
     """Return who is reminded to vote in a seat."""
     tx = workspace.read()
     decision = tx.decision(vote)
-    reminders = list_vote_reminders(tx.terms_on(decision), load_facts(tx, decision))
+    reminders = list_vote_reminders(tx.terms_on(decision), load_facts(tx, decision), tx.now())
     return " and ".join(asked.person for asked in reminders if asked.data.get("seat") == seat) or NO_ONE
 
 

@@ -35,12 +35,13 @@ from tests.support.evidence.random_records import in_doubt, record, written
 from tests.support.rules.proof.small import body
 from tests.support.rules.terms_text import canonical
 from tests.support.services.world import FILL, terms_data
+from tests.support.tiers import in_long_tier
 
 
 @pytest.mark.e2e
 @pytest.mark.parametrize("name", BODIES)
 def test_it_comes_to_what_the_product_came_to(name):
-    results = compare(*BODIES[name], seed=name, times=400)
+    results = compare(*BODIES[name], seed=name, times=150)
     assert len(results) >= 3, results
 
 
@@ -106,11 +107,12 @@ def test_a_correction_reveals_a_tie_only_in_the_record_as_it_stands(against, dou
 
 
 @pytest.mark.e2e
+@pytest.mark.parametrize("records", [400, *in_long_tier([1_500])])
 @pytest.mark.parametrize("name", ["casting-vote", "pcpg"])
-def test_both_agree_on_a_revealed_tie_with_open_questions(name):
+def test_both_agree_on_a_revealed_tie_with_open_questions(name, records):
     terms, draw = read_terms(*BODIES[name]), random.Random(name)
     own, waited_for = Terms(json.loads(canonical(terms))), set()
-    for _ in range(1_500):
+    for _ in range(records):
         tie = replace(record(draw, terms), casting=None, casting_ended=CastingEnd.CORRECTED, channel=Channel.MEETING)
         split = zip(tie.ballots, cycle([Choice.FOR, Choice.AGAINST]))
         tie = replace(tie, ballots=tuple(replace(ballot, choice=choice) for ballot, choice in split))

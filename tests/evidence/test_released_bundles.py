@@ -27,6 +27,8 @@ from tests.support.evidence import tampering
         ("0144", "valley", 175, 18, False),
         ("0147", "cluster", 189, 16, False),
         ("0147", "valley", 175, 18, False),
+        ("0169", "cluster", 188, 16, False),
+        ("0169", "valley", 175, 18, False),
     ],
 )
 def test_a_released_bundle_gets_the_verdict_that_its_own_verifier_gave(
@@ -44,7 +46,7 @@ def test_a_released_bundle_gets_the_verdict_that_its_own_verifier_gave(
     assert ("Not checked: 1 missing text" in output) == has_missing_text
 
 
-@pytest.mark.parametrize("release", ["0062", "0085", "0110", "0130", "0139", "0144", "0147"])
+@pytest.mark.parametrize("release", ["0062", "0085", "0110", "0130", "0139", "0144", "0147", "0169"])
 def test_an_erasure_by_a_released_version_does_not_excuse_a_later_missing_text(release):
     log, files = tampering.read(get_bundle(release, "valley"))
     erased_at = max(entry["seq"] for entry in log if entry["type"].endswith(":record:erased"))
@@ -63,7 +65,7 @@ def test_an_erasure_by_a_released_version_does_not_excuse_a_later_missing_text(r
 
 
 @pytest.mark.e2e
-@pytest.mark.parametrize("release", ["0062", "0085", "0110", "0130", "0139", "0144", "0147"])
+@pytest.mark.parametrize("release", ["0062", "0085", "0110", "0130", "0139", "0144", "0147", "0169"])
 def test_an_export_after_the_upgrade_continues_the_released_bundle(release, tmp_path, capsys):
     url, earlier = upgraded(release, "sqlite", tmp_path), get_bundle(release, "cluster")
     assert main(["export", "--body", "cluster", "--out", str(tmp_path), "--database", url]) == 0

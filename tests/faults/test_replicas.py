@@ -172,7 +172,8 @@ async def _close_all(decisions, programs, seconds):
         results = await rows(street.store, t.Outbox, "id", kind="result")
         assert Counter(came[row["id"]] for row in results) == {1: decisions}, "a result came not at all, or twice"
         assert max(came.values()) == 1
-        assert {row["state"] for row in await rows(street.store, t.Outbox, "state", reminder=False)} == {"sent"}
+        outbox = await rows(street.store, t.Outbox, "state", "why", reminder=False)
+        assert {row["state"] for row in outbox if row["why"] != "left to the channel"} == {"sent"}
         return len(came)
 
 

@@ -35,6 +35,7 @@ VOTES = frozenset(
 LISTS = frozenset({"members", "meetings", "register", "activation-request", "setup.review", "earlier.preview"})
 LISTS |= {"restore-notice", "balances-changed"}  # These have a row for each decision.
 LISTS |= {"correct.save", "correct.settle"}  # These have a row for each correction.
+LISTS |= {"minutes.own"}  # This has a row for each decision and action.
 LISTS |= {"check-records"}  # This has a row for each kind of record.
 LISTS |= {"setup.differences"}  # This has a row for each example that differs.
 TITLES = re.compile(

@@ -112,9 +112,7 @@ async def called(room):
     await room.types("LEAD", "/quorate agenda")
     await room.taps("LEAD", "agenda.agree")
     await room.taps("DEVELOPMENTMANAGER", "agenda.agree", on="Agree the agenda")
-    await room.said("Agenda agreed")
-    await room.types("SECRETARY", "/quorate agenda")
-    await room.taps("SECRETARY", "agenda.papers-out")
+    await room.said("Agenda and papers")
     await room.leaves()
 
 
@@ -135,12 +133,12 @@ async def held(room):
 
 async def test_nobody_but_the_members_reads_a_confidential_item_before_the_meeting(room):
     await called(room)
-    assert f"https://example.org/{ZEBRA}" in await room.reads("NURSING", "Agenda agreed")
+    assert f"https://example.org/{ZEBRA}" in await room.reads("NURSING", "Agenda and papers")
     assert ZEBRA in await room.types("NURSING", "/quorate agenda")
     await room.leaves()
     assert await leaks(room) == {}
-    agenda = await room.said("Agenda agreed")
-    assert "A confidential matter (confidential: It names members of staff)" in agenda
+    agenda = await room.said("Agenda and papers")
+    assert "It names members of staff (Part II)" in agenda
 
 
 async def test_nor_what_is_decided_on_it_nor_its_minutes(room):
@@ -152,7 +150,7 @@ async def test_nor_what_is_decided_on_it_nor_its_minutes(room):
     result = await room.said("⏳ Carried, not yet final")
     assert "A confidential matter" in result
     assert "77,000" not in result
-    assert f"That {ZEBRA} is paid." in await room.reads("NURSING", "Confidential vote")
+    assert f"That {ZEBRA} is paid." in await room.reads("NURSING", "Verification code")
     await room.taps_in_confidence("SIGNATORY", "signature.sign", on=f"{ZEBRA} pay")
     await room.types("LEAD", "/quorate run")
     await room.taps("LEAD", "meeting.action")
@@ -181,7 +179,7 @@ async def test_who_marks_it_by_mistake_takes_it_back_and_everybody_reads_it(room
         agendas = (message["text"] for message in room.slack.messages(room.channel, "U0FINANCE"))
         return [text.partition(":")[0] for text in agendas if f"{ZEBRA} posts" in text]
 
-    await room.workspace.until(lambda: list_headings() == ["Agenda agreed", "Agenda and papers"], "both agendas")
+    await room.workspace.until(lambda: list_headings() == ["Agenda and papers"], "the agenda")
     await room.leaves()
     await room.types("GP", "/quorate agenda")
     await room.taps("GP", "agenda.confidential")

@@ -2,7 +2,6 @@
 
 import ast
 import asyncio
-import json
 from types import SimpleNamespace
 from unittest.mock import AsyncMock
 from urllib.parse import urlencode
@@ -66,12 +65,13 @@ def seen(monkeypatch):
 
 
 def dispatch(app, payload):
-    return asyncio.create_task(app.async_dispatch(AsyncBoltRequest(body=json.dumps(payload))))
+    raw, headers = signed(payload)
+    return asyncio.create_task(app.async_dispatch(AsyncBoltRequest(body=raw.decode(), headers=headers)))
 
 
 @pytest.mark.parametrize("table", PAYLOADS)
 async def test_each_kind_of_request_passes_bolts_middleware_and_reaches_its_own_table(desk, seen, table):
-    app = create_bolt_app(desk)
+    app = create_bolt_app(desk, bench.SECRET)
 
     @app.middleware
     async def note(next_):
@@ -92,7 +92,7 @@ async def test_nothing_is_acknowledged_before_its_handler_has_finished(desk, mon
         await committed.wait()
 
     monkeypatch.setitem(getattr(handlers, table), "probe", commit)
-    response = dispatch(create_bolt_app(desk), PAYLOADS[table])
+    response = dispatch(create_bolt_app(desk, bench.SECRET), PAYLOADS[table])
     await entered.wait()
     await asyncio.sleep(0.05)
     assert not response.done()
@@ -104,7 +104,7 @@ async def test_nothing_is_acknowledged_before_its_handler_has_finished(desk, mon
     "payload", [EVENT, tap("U0GP", "open-home", "home", at=1), tap("U0GP", "open-web", "web", at=1)]
 )
 async def test_an_unknown_event_or_a_link_is_only_acknowledged(desk, payload):
-    assert (await dispatch(create_bolt_app(desk), payload)).status == 200
+    assert (await dispatch(create_bolt_app(desk, bench.SECRET), payload)).status == 200
 
 
 @pytest.mark.parametrize(
@@ -112,7 +112,7 @@ async def test_an_unknown_event_or_a_link_is_only_acknowledged(desk, payload):
     [{"type": "shortcut"}, {"type": "dialog_submission", "callback_id": "probe"}, COMMAND | {"command": "/other"}],
 )
 async def test_a_kind_of_request_that_quorate_does_not_offer_is_not_found(desk, seen, payload):
-    assert ((await dispatch(create_bolt_app(desk), payload)).status, seen) == (404, [])
+    assert ((await dispatch(create_bolt_app(desk, bench.SECRET), payload)).status, seen) == (404, [])
 
 
 async def post(routes, raw, headers):
@@ -130,18 +130,17 @@ async def post(routes, raw, headers):
 
 
 async def test_a_command_may_contain_the_word_payload(desk, seen):
-    """Bolt's own form parser takes such a body for an interaction, and returns nothing."""
     raw = urlencode(COMMAND | {"text": "probe the payload of the van"}).encode()
     _, headers = signed({})
     timestamp = headers["X-Slack-Request-Timestamp"]
     headers["X-Slack-Signature"] = SignatureVerifier(bench.SECRET).generate_signature(timestamp=timestamp, body=raw)
-    assert await post(SlackRoutes(bench.SECRET, create_bolt_app(desk).async_dispatch), raw, headers) == 200
+    assert await post(SlackRoutes(create_bolt_app(desk, bench.SECRET).async_dispatch), raw, headers) == 200
     assert seen == [("VERBS", bench.TEAM, "the payload of the van")]
 
 
 async def test_an_unsigned_header_cannot_make_bolt_skip_the_listener(desk, seen):
     raw, headers = signed(PAYLOADS["ACTIONS"])
-    routes = SlackRoutes(bench.SECRET, create_bolt_app(desk).async_dispatch)
+    routes = SlackRoutes(create_bolt_app(desk, bench.SECRET).async_dispatch)
     assert await post(routes, raw, headers | {"X-Slack-Bolt-Lazy-Only": "1"}) == 200
     assert len(seen) == 1
 

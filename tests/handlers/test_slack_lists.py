@@ -69,9 +69,9 @@ LISTS = {
         user_is_external_guest""",
     "files.delete": "cant_delete_file delete_not_allowed file_deleted file_deleting_disabled file_not_found",
     "files.getUploadURLExternal": """
-        alt_txt_too_large file_type_not_allowed file_upload_size_restricted file_uploads_disabled
-        file_uploads_except_images_disabled missing_argument snippet_too_large storage_limit_reached
-        unknown_snippet_type unknown_subtype user_is_external_guest""",
+        alt_txt_too_large file_type_not_allowed file_upload_quota_exceeded file_upload_size_restricted
+        file_uploads_disabled file_uploads_except_images_disabled missing_argument snippet_too_large
+        storage_limit_reached unknown_snippet_type unknown_subtype user_is_external_guest""",
     "files.info": "file_deleted file_not_found",
     "oauth.v2.access": "",  # whoever installs the app is told, and no message waits for it
     "users.info": "too_many_users user_not_found user_not_visible",

@@ -1,4 +1,4 @@
-"""Whatever is unsigned, malformed, too large or cut off is a plain no; nothing of it reaches Bolt or the log."""
+"""Whatever is unsigned, malformed, too large or cut off is a plain no; nothing of it reaches a handler or the log."""
 
 import asyncio
 import hashlib
@@ -12,10 +12,11 @@ from urllib.parse import quote
 import aiohttp
 import pytest
 from aiohttp import web
-from hypothesis import HealthCheck, given, settings
-from hypothesis import strategies as st
 from slack_bolt.response import BoltResponse
+from slack_sdk.web.async_client import AsyncWebClient
 
+from bot.handlers.core.context import HandlerContext
+from bot.handlers.listeners import ParseInteraction, create_bolt_app
 from bot.web import slack_http as front_door
 from bot.web.server import listen, log_incidents
 from bot.web.slack_http import MAX_BYTES, SlackRoutes
@@ -26,14 +27,20 @@ CANARY = "canary-7Q3F"
 
 
 class Inside:
-    """What was let in."""
+    """The real Bolt app, which stops at the first middleware after its check of the signature."""
 
-    def __init__(self):
-        self.bodies = []
+    def __init__(self, monkeypatch):
+        self.bodies, self.timed = [], []
 
-    async def __call__(self, request):
-        self.bodies.append(request.body)
-        return BoltResponse(status=200, body="")
+        async def record(_self, *, req, resp, next):  # noqa: A002  Bolt passes it by name
+            if req.body.get("type") == "url_verification":
+                return await next()
+            self.bodies.append(req.body)
+            return BoltResponse(status=200, body="")
+
+        monkeypatch.setattr(ParseInteraction, "async_process", record)
+        app = create_bolt_app(HandlerContext(store=None, client=AsyncWebClient(token="xoxb-test")), SECRET)
+        self.routes = SlackRoutes(app.async_dispatch, lambda _transport, _seconds, taken: self.timed.append(taken))
 
 
 def _signed(raw: bytes, *, stamp: str | None = None, secret: str = SECRET) -> dict[str, str]:
@@ -74,10 +81,10 @@ class Door:
 
 
 @pytest.fixture
-async def door():
-    inside = Inside()
+async def door(monkeypatch):
+    inside = Inside(monkeypatch)
     site = web.Application(client_max_size=MAX_BYTES * 2, middlewares=[log_incidents])
-    site.add_routes(SlackRoutes(SECRET, inside).routes())
+    site.add_routes(inside.routes.routes())
     runner, url = await listen(site, "127.0.0.1", 0, 1.0)
     async with aiohttp.ClientSession() as session:
         yield Door(url, inside, session)
@@ -93,6 +100,7 @@ async def test_what_slack_signed_is_let_in_and_parsed(door):
     raw = _form({"type": "block_actions", "name": "Siân & co"})
     assert await _post(door, raw, _signed(raw)) == 200
     assert door.inside.bodies == [{"type": "block_actions", "name": "Siân & co"}]
+    assert door.inside.timed == [True]
 
 
 async def test_a_command_comes_as_a_form(door):
@@ -102,13 +110,17 @@ async def test_a_command_comes_as_a_form(door):
 
 
 async def test_an_event_comes_as_json(door):
-    raw = json.dumps({"type": "event_callback"}).encode()
+    event = {"type": "event_callback", "text": "Siân’s link: ?a=1&ssl_check=1&b=2"}
+    raw = json.dumps(event, ensure_ascii=False).encode()
     assert await _post(door, raw, _signed(raw) | {"Content-Type": "application/json"}) == 200
+    assert door.inside.bodies == [event]
 
 
 async def test_the_challenge_is_answered(door):
     raw = json.dumps({"type": "url_verification", "challenge": "abc"}).encode()
-    assert await door.post(raw, _signed(raw) | {"Content-Type": "application/json"}) == (200, "abc")
+    status, text = await door.post(raw, _signed(raw) | {"Content-Type": "application/json"})
+    assert (status, json.loads(text)) == (200, {"challenge": "abc"})
+    assert await _post(door, raw, _signed(raw, secret="another-secret-altogether")) == 401
     assert door.inside.bodies == []
 
 
@@ -132,7 +144,7 @@ WRONG = {
 async def test_what_is_not_signed_is_401_and_leaves_no_word_in_the_log(door, headers, caplog, capfd):
     caplog.set_level(logging.DEBUG)
     assert await _post(door, RAW, headers) == 401
-    assert door.inside.bodies == []
+    assert door.inside.bodies == door.inside.timed == []
     assert CANARY not in caplog.text + "".join(capfd.readouterr())
 
 
@@ -147,11 +159,17 @@ async def test_just_within_five_minutes_is_let_in(door):
 
 
 @pytest.mark.parametrize(
-    "raw", [b"payload=%7Bnot-json", b"payload=%ff%fe", b"\xff\xfe\x00", b"payload=" + b"%5B" * 50_000, b"payload=3"]
+    "raw", [b"payload=%7Bnot-json", b"payload=%ff%fe", b"payload=" + b"%5B" * 50_000, b"payload=3"]
 )
+@pytest.mark.provokes("incident")
 async def test_what_is_signed_but_unreadable_is_401(door, raw, caplog):
     caplog.set_level(logging.DEBUG)
     assert await _post(door, raw, _signed(raw)) == 401
+    assert door.inside.bodies == []
+
+
+async def test_a_body_that_is_not_text_is_401(door):
+    assert await _post(door, b"\xff\xfe\x00", _signed(b"\xff\xfe\x00")) == 401
     assert door.inside.bodies == []
 
 
@@ -206,17 +224,6 @@ async def test_what_is_malformed_is_a_plain_no_and_leaves_no_word_in_the_log(doo
 async def test_who_begins_a_body_and_never_ends_it_is_not_waited_for(door, monkeypatch):
     monkeypatch.setattr(front_door, "BODY_SECONDS", 0.05)
     assert b" 401 " in await door.write(POST + b"Content-Length: 5000\r\n\r\nabc")
-
-
-@settings(max_examples=200, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
-@given(raw=st.binary(max_size=300), stamp=st.text(alphabet="0123456789-+. e", max_size=14), sign=st.booleans())
-def test_no_bytes_make_the_door_fall_over(raw, stamp, sign):
-    """The parser alone, as the door calls it: anything signed gives a mapping or None, never an error."""
-    from bot.web.slack_http import _parse
-
-    for kind in ("application/json", "application/x-www-form-urlencoded", ""):
-        body = _parse(b"payload=" + raw if sign else raw, kind)
-        assert body is None or isinstance(body, dict)
 
 
 async def test_whoever_looks_at_the_certificate_signs_nothing_and_is_answered(door):

@@ -13,7 +13,6 @@ from tests.harness.small_suites import ROOT, read_make_command, write_suite
 from tests.support import tiers
 from tests.support.databases import postgres_url
 from tests.support.tiers import (
-    COLLECTED,
     QUICK,
     QUICK_PATHS,
     QUICK_TESTS,
@@ -87,14 +86,6 @@ def get_make_arguments(target):
     return shlex.split(re.sub(r"-n \d+|--dist \w+|-o \S+", "", read_make_command(target)))
 
 
-@pytest.fixture
-def collected(request):
-    """Return every test, if this run collected them all. CI does, and collecting them again would take a minute."""
-    if request.config.args_source == pytest.Config.ArgsSource.ARGS:
-        pytest.skip("This needs every test to be collected. Run `pytest -k test_tiers`.")
-    return request.config.stash[COLLECTED]
-
-
 def test_every_test_runs_in_ci_or_is_a_larger_run_of_one_that_does(collected):
     assert list_never_in_ci(collected) == [], 'Give each a small variant, or name one with long(of="...").'
 
@@ -150,8 +141,8 @@ def test_workers_share_the_slowest_tests_and_none_is_lost(others):
 
 
 def test_ci_runs_every_tier_but_the_long_one():
-    (stages,) = re.findall(r"^for stage in (.+); do$", (ROOT / ".ci/run").read_text(), re.MULTILINE)
-    arguments = [word for stage in stages.split() for word in get_make_arguments(stage)]
+    (added,) = re.findall(r'^make \S+ test .*TEST="(.+?) --durations', (ROOT / ".ci/run").read_text(), re.MULTILINE)
+    arguments = [*get_make_arguments("test"), *added.split()]
     assert arguments == get_make_arguments("test-ci") == ["--tier", "quick", "--tier", "e2e"]
 
 

@@ -19,6 +19,15 @@ def busy():
     while time.process_time() < end: pass
 def test_busy(busy): pass
 """
+CHILDREN = """
+import subprocess, sys
+BUSY = "import time\\nwhile time.process_time() < 0.5: pass\\nprint(flush=True)\\ninput()"
+def test_children():
+    global running
+    subprocess.run([sys.executable, "-c", BUSY], input=b"\\n", check=True)
+    running = subprocess.Popen([sys.executable, "-c", BUSY], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+    running.stdout.readline()
+"""
 STUCK = """
 import time
 def test_stuck():
@@ -60,6 +69,12 @@ def test_a_folders_time_includes_its_fixtures_and_subfolders(tmp_path):
     assert counts == {"tests": 2, "tests/work": 2, "tests/work/busy": 1, "tests/work/idle": 1}
     assert float(folders["tests/work/busy"]["processor"]) >= 0.3
     assert float(folders["tests/work/idle"]["processor"]) < 1 <= float(folders["tests/work/idle"]["elapsed"])
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="Only Linux reports the time of a child that is still running.")
+def test_a_folders_time_includes_child_processes_whether_or_not_they_have_ended(tmp_path):
+    output = run_in_a_worker(tmp_path, {"tests/test_children.py": CHILDREN}, "--folder-times").stdout
+    assert 0.9 <= float(re.search(r"([\d.]+)  tests\n", output)[1]) < 1.5
 
 
 def test_a_stuck_test_is_named_and_the_rest_still_run_even_if_it_catches_every_exception(tmp_path):

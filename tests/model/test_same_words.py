@@ -6,12 +6,14 @@ from tests.model.counting import CLUSTER
 from tests.model.machine import run_sequences
 from tests.model.reference import MAY_VOTE
 from tests.model.replay import replay, shrink
+from tests.support.tiers import in_long_tier
 
 pytestmark = pytest.mark.e2e
 
 
-def test_one_title_and_wording_change_nothing():
-    report = run_sequences(8, 1, has_same_words=True)
+@pytest.mark.parametrize("sequences", [3, *in_long_tier([8])])
+def test_one_title_and_wording_change_nothing(sequences):
+    report = run_sequences(sequences, 1, has_same_words=True)
     assert not report.failures, f"\n{shrink(report.failures[0])}"
     assert report.seen["questions about earlier business"]
 

@@ -66,9 +66,9 @@ async def test_no_request_still_confirms_a_lost_proxy_vote(tmp_path, monkeypatch
             if is_reminded:
                 await queue_reminder(room, decision)
                 await room.deliver()
-            code = accepted(await world.do(cast_for_proxy, CastForProxy, GP, proxy=proxy, choice=Choice.FOR)).vote
+            accepted(await world.do(cast_for_proxy, CastForProxy, GP, proxy=proxy, choice=Choice.FOR))
             await room.deliver()
-            assert sum(await list_opened_with(room, GP, code)) == 1
+            assert any(await list_opened_with(room, GP, "You voted For"))
 
         await database.restore()
 
@@ -76,5 +76,5 @@ async def test_no_request_still_confirms_a_lost_proxy_vote(tmp_path, monkeypatch
             room.world.now = max(row["ready_at"] for row in database.rows("outbox", "ready_at"))
             room.restart()
             await room.deliver()
-            assert not any(await list_opened_with(room, GP, code))
+            assert not any(await list_opened_with(room, GP, "You voted For"))
     assert any(list_with(room, GP, "Vote again if a vote is started again"))

@@ -6,27 +6,35 @@ from datetime import timedelta
 
 import pytest
 
-from bot.rules.facts.record import Choice
+from bot.rules.facts.record import Choice, Ruling
 from bot.services.agenda.adding_items import AddItem, add_item
 from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.agenda.guests import Invite, TakeBack, invite, take_back
 from bot.services.agenda.papers import UploadPaper, upload_paper
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
-from bot.services.bodies.erasure import ErasePaper, erase_paper, list_erasable
+from bot.services.bodies.erasure import Erase, ErasePaper, erase, erase_paper, list_erasable
 from bot.services.bodies.members import KeepContact, keep_contact
 from bot.services.bodies.profiles import RememberPerson, remember_person
 from bot.services.bodies.publishing import SetPublic, set_public
 from bot.services.briefs.papers import UploadQuery, upload_data
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
+from bot.services.decisions.confidentiality import MarkDecision, mark_decision
 from bot.services.interests.declarations import ChangeInterest, DeclareInterest, change_interest, declare_interest
 from bot.services.interests.publication import WithholdInterest, withhold_interest
 from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.reminders.calendars import MakeFeed, StopFeed, make_feed, stop_feed
 from bot.services.restore import comparison
 from bot.services.restore.protections import recover_words
+from bot.services.web.sign_in import SetAttaching, set_attaching
 from bot.text import words
 from bot.views.bodies.restore import render_redo_list
 from storage.database.failures import FrozenError, NotStoredError
-from storage.facts import Person, PersonKind
+from storage.facts import Act, Person, PersonKind
 from storage.facts.base import METADATA
 from storage.facts.installed import Installed
 from storage.snapshot import open_snapshot
@@ -149,6 +157,27 @@ async def test_each_lost_change_of_membership_is_named(database, capsys):
     )
 
 
+async def test_a_repeated_erasure_keeps_its_first_scope(database, capsys):
+    lead, secretary = act("U0LEAD"), act("U0SECRETARY")
+    async with database.open() as store:
+        public = await start_vote(store, "Roof", text="Pant Glas and Ann Rowe ask.")
+        hidden = await start_vote(store, "Complaint", text="Pant Glas and Ann Rowe object.", confidential="Staff")
+        interest = DeclareConflict(act=lead, decision=hidden.decision, kind="personal", nature="Me")
+        declared = await store.run(declare_conflict, interest)
+        ruling = RuleOnConflict(act=act(declared.asked), conflict=declared.conflict, ruling=Ruling.WITHDRAW)
+        await store.run(rule_on_conflict, ruling)
+        await database.back_up()
+        facts = {"body": await find_cluster(store), "person": "", "reason": "asked", "instead": "[Erased: asked]"}
+        await store.run(erase, Erase(act=lead, words="Pant Glas", **facts))
+        await store.run(erase, Erase(act=secretary, words="Ann Rowe", **facts))
+    for _ in range(2):
+        await database.restore()
+        texts = {row["id"]: row["text"] for row in database.rows("decisions", "id", "text")}
+        assert texts[public.decision] == "[Erased: asked] and [Erased: asked] ask."
+        assert texts[hidden.decision] == "Pant Glas and [Erased: asked] object."
+    assert "could not be repeated" not in capsys.readouterr().out
+
+
 async def test_an_erasure_that_cannot_be_repeated_is_named_to_the_officers(database, capsys):
     def rename(tx, command):
         tx.update_item(item, title="Plans for Pant Glas")
@@ -206,6 +235,23 @@ async def test_what_was_withdrawn_for_someones_protection_stays_withdrawn(databa
     assert database.rows("invitationchanges", invitation=invitation)[-1]["state"] == "taken-back"
     assert database.rows("contacts", team="T1", id=contact)[0]["ended_at"]
     assert database.rows("installations", "sealed") == [{"sealed": "new"}]
+
+
+async def test_a_vote_stays_confidential_and_a_confidential_file_is_still_recalled(database):
+    def share(tx, _):
+        data, later = {"message": "lost", "subjects": [], "files": ["F1"]}, tx.now() + timedelta(hours=24)
+        tx.post("file-expiry", body=body, to="U0GP", key="file-expiry:1:U0GP", data=data, not_before=later)
+
+    decision = database.decisions["T1"]
+    async with database.open() as store:
+        body = await find_cluster(store)
+        await database.back_up()
+        marking = MarkDecision(act=act("U0LEAD"), decision=decision, reason="Staff")
+        await store.run(mark_decision, marking)
+        await store.run(share, replace(marking, act=act("U0GP")))
+    await database.restore()
+    assert database.rows("decisions", "confidential", team="T1", id=decision) == [{"confidential": "Staff"}]
+    assert [row["data"]["files"] for row in database.rows("outbox", "data", kind="file-recall")] == [["F1"]]
 
 
 async def test_without_the_old_database_nothing_that_may_have_been_stopped_is_public(database):
@@ -352,3 +398,16 @@ async def test_an_uploaded_paper_is_restored_unless_it_was_erased_after_the_back
         (kept,) = await store.read(list_erasable, query)
         files = [await store.read(upload_data, UploadQuery(act=query.act, upload=paper.id)) for paper in (kept, gone)]
     assert files == [b"Kept", None]
+
+
+@pytest.mark.parametrize(
+    ("is_stopped", "is_lost", "attaches"), [(False, False, True), (True, False, False), (False, True, False)]
+)
+async def test_attachments_stay_on_only_if_no_one_can_have_stopped_them(database, is_stopped, is_lost, attaches):
+    async with database.open() as store:
+        choice = {"act": Act(team="T1", person="U0LEAD"), "body": await find_cluster(store)}
+        await store.run(set_attaching, SetAttaching(**choice, attaches_files=True))
+        await database.back_up()
+        await store.run(set_attaching, SetAttaching(**choice, attaches_files=not is_stopped))
+    await database.restore(is_lost=is_lost)
+    assert database.rows("bodies", "attaches_files", team="T1") == [{"attaches_files": attaches}]

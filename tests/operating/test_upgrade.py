@@ -53,6 +53,7 @@ INSTALL_SECTIONS = {
     "59b114e9": (GUIDE, "Install"),
     "1d05de31": (GUIDE, "Install"),
     "3b56f7c4": (GUIDE, "Install"),
+    "2d4f4e70": (GUIDE, "Install"),
 }
 POSTGRES_SETUPS = ("one role", "two roles")
 LEAVE_BUILD_FOLDER = {FIRST_RELEASE, "fab34837", "f93654ed"}
@@ -150,7 +151,8 @@ async def install_release(machine, commit):
         await machine.follow(INSTALL_FIRST_RELEASE)
     else:
         page, heading = INSTALL_SECTIONS[commit]
-        await machine.follow(read_commands((machine.source / page).read_text("utf-8"), heading))
+        commands = read_commands((machine.source / page).read_text("utf-8"), heading)
+        await machine.follow([line for line in commands if not line.startswith("systemctl")])  # The vote comes first.
     # Like `git pull`, this keeps ignored files. It also brings the changes that are not committed yet.
     await machine.run("git", "rm", "-rq", ".")
     copy_source(machine.source)
@@ -275,7 +277,7 @@ async def test_the_guide_upgrades_over_leftovers(machine, slack):
 
 
 @pytest.mark.postgres
-@pytest.mark.parametrize("setup", POSTGRES_SETUPS)
+@pytest.mark.parametrize("setup", [*POSTGRES_SETUPS[1:], *in_long_tier(POSTGRES_SETUPS[:1])])
 async def test_the_guide_backs_up_and_upgrades_the_latest_release_on_postgresql(machine, postgres, setup):
     """To save time, today's code is already installed and no server runs. The next test leaves out nothing."""
     owner = create_database(machine, postgres, setup)

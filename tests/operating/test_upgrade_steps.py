@@ -61,7 +61,7 @@ def list_pending_steps(url):
 
 def test_each_step_that_the_migration_lists_exists():
     listed = import_module("storage.migrations.versions.r0157_pending_upgrades").BODY_STEPS
-    assert {*listed, "fingerprints", "drafts"} == {step.name for step in STEPS}
+    assert {*listed, "fingerprints", "drafts", "files"} == {step.name for step in STEPS}
 
 
 async def test_a_new_committee_needs_no_upgrade(world):
@@ -123,7 +123,7 @@ async def test_a_command_sends_nothing_and_the_server_finishes_the_upgrade(relea
     await store.start()
     try:
         await upgrade_data(store)
-        assert list_pending_steps(url) - {"fingerprints", "drafts"} == SERVER_STEPS
+        assert list_pending_steps(url) - {"fingerprints", "drafts", "files"} == SERVER_STEPS
         assert not execute(url, "SELECT 1 FROM outbox WHERE kind = 'check-records'")
         await upgrade_data(store, is_server=True)
     finally:
@@ -162,7 +162,7 @@ def test_an_old_backup_is_upgraded_again_when_it_is_restored(tmp_path):
     url, backup = upgraded("0147", "sqlite", tmp_path / "live"), opened("0147", "sqlite", tmp_path / "backup")
     execute(url, "DELETE FROM pendingupgrades")
     assert main(["restore", backup.removeprefix("sqlite:///"), "--database", url]) == 0
-    assert list_pending_steps(url) - {"drafts"} == SERVER_STEPS
+    assert list_pending_steps(url) - {"drafts", "files"} == SERVER_STEPS
     assert count(url, "announcedstates")
 
 

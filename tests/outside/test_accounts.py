@@ -392,6 +392,7 @@ async def test_erasing_a_person_clears_their_addresses_and_still_verifies(world)
     assert await quorate("verify", "--database", world.url) == 0
 
 
+@pytest.mark.own_files
 @pytest.mark.parametrize("is_lost", [False, True])
 async def test_a_restore_ends_browsers_and_does_not_silently_bring_an_address_back(world, tmp_path, is_lost):
     database = Database(world.url, tmp_path)

@@ -564,9 +564,10 @@ async def test_rule_10_nothing_confidential_is_emailed_in_a_month_of_business(ba
         assert not re.search(r"Zebra|17,[345]\d\d|My sister|members of staff|" + GUEST, whole), text_of(email)
         if NIA in email["To"].upper() and email["Subject"].startswith("Agenda"):
             agendas.append(email["Subject"].partition(":")[0])
-            assert whole.count("Item 5 will be taken in Part II.") == 3  # as text, HTML and PDF
+            assert whole.count("Item 5 will be taken in Part II.") == 2  # as text and HTML
+            assert "5 Confidential item (Part II)" in " ".join(whole.split())  # in the PDF
         assert not SLACK_ONLY.search(text_of(email)), text_of(email)
-    assert agendas == ["Agenda agreed", "Agenda and papers"]
+    assert agendas == ["Agenda and papers"]
     assert any(list(email.iter_attachments()) for email in bare.box.letters)
 
 

@@ -21,7 +21,6 @@ async def test_the_file_and_its_note_are_downloads_on_the_page_and_are_not_email
         assert not list(letter.iter_attachments())
 
         phone = Phone(workspace)
-        await phone.sign_in(re.search(r"http\S+/me/\S+", text_of(letter))[0])
-        files = await phone.press("Download minutes")
+        page = await phone.sign_in(re.search(r"http\S+/me/\S+", text_of(letter))[0])
         assert (await phone.press("Download minutes")).body == WORD
-        assert (await phone.press("Download Quorate’s note", page=files)).body.startswith(b"%PDF")
+        assert (await phone.press("Quorate’s note", page=page)).body.startswith(b"%PDF")

@@ -200,7 +200,7 @@ async def test_a_chair_without_slack_starts_a_vote_rules_on_an_interest_and_runs
     await press("Save", {"Winter pressures": "Staffing is the limit."})
     await walk("Open", "Meetings", "Minutes")
     assert "Staffing is the limit." in chair.page.text
-    await press("Send draft to members")
+    await press("Send as it is")
     await press("Send draft")
     await crawl.run(huw)
 

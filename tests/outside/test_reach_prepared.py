@@ -163,6 +163,7 @@ async def test_a_member_reaches_the_acts_of_a_vote_before_and_after_it_closes(co
     await committee.perform("title", {"Title": "Flu clinics in winter"})
     await committee.perform("vote-paper", {"Note to members": "See the rota."})
     await committee.perform("mistake", {"Title": "Flu clinic"})
+    await committee.perform("marking", {"Reason": "It names staff."})
     await committee.perform("withdrawal")
 
     vote = await committee.open_vote(MEMBER)
@@ -201,7 +202,7 @@ async def test_a_member_reaches_consensus_their_tasks_and_a_meeting_and_so_does_
     await committee.perform("consensus")
 
     await committee.do(MEMBER, add_item, AddItem, title="Staffing", **meeting)
-    await committee.perform("confidence", {"Reason": "It names staff."})
+    await committee.perform("confidence", {"What everyone sees": "It names staff."})
     item = (await committee.do(LEAD, add_item, AddItem, title="Parking", **meeting)).item
     await committee.do(MEMBER, note_self, NoteSelf, state=PresenceState.APOLOGIES, **meeting)
     await committee.perform("view-shared", {"Your views": "Keep it free."}, emailed="pologies")

@@ -175,19 +175,19 @@ async def test_an_agenda_replaces_the_request_to_agree_it_unless_it_has_changed(
         assert list_with(room, person, "meeting.nothing-to-declare")[-1]
 
 
-async def test_a_confidential_copy_keeps_its_text_and_gives_way_until_its_reader_votes(room):
+async def test_a_confidential_copy_and_its_reminder_offer_the_vote_until_their_reader_votes(room):
     world = room.world
     decision = await world.opened(confidential="Staffing", text="That we hire a locum.")
     await queue_reminder(room, decision)
     await room.deliver()
     await write(world, lambda tx: send_confidential_copies(tx, tx.decision(decision)))
     await room.deliver()
-    assert await list_opened_with(room, GP, "vote.for") == [False, True]
-    for words in ("hire a locum", "conflict.declare"):
+    for words in ("hire a locum", "vote.for", "conflict.declare"):
         assert await list_opened_with(room, GP, words) == [True, True]
     await world.vote(decision, GP, Choice.FOR)
     await room.deliver()
-    assert (await list_opened_with(room, GP, "vote.for"))[0]
+    assert await list_opened_with(room, GP, "vote.for") == [False, False]
+    assert await list_opened_with(room, GP, "You voted For.") == [True, True]
 
 
 async def test_a_signature_that_was_requested_twice_is_confirmed_once(room):

@@ -93,7 +93,7 @@ async def test_a_proxy_vote_is_confirmed_in_its_latest_request_or_else_by_a_rece
         assert list_with(room, GP, "You voted For as") == list_with(room, GP, code) == (requests or [True])
 
 
-async def test_a_temporary_receipt_only_opens_the_request_to_cast_a_proxy_at_a_meeting(room):
+async def test_a_temporary_receipt_only_opens_the_window_to_cast_a_proxy_at_a_meeting(room):
     world, holder = room.world, PEOPLE[HOLDER]
     meeting, decision = await put_one_vote_short(world)
     await here(world, meeting, HOLDER)

@@ -1,25 +1,14 @@
 import pytest
 
-from bot.evidence.verifier import log as verifier_log
 from bot.services.duties import tasks
-from storage.proof import phrases
 from tests.support.beside_neighbour import beside_neighbour
-from tests.support.databases import skip_disk_flushes
 from tests.support.services.duties.names import SETTLED_BY
 from tests.support.services.logged import hold_to_the_log
 from tests.support.services.settled import settled
 from tests.support.tiers import SERVICE_DATABASES
 from tests.support.waiting import patient
 
-__all__ = ["beside_neighbour", "patient", "skip_disk_flushes"]
-
-
-@pytest.fixture(autouse=True)
-def quick_codes(request, monkeypatch):
-    """Verification codes are slow on purpose. They would take a tenth of these tests' time."""
-    if not request.node.get_closest_marker("real_codes"):
-        for module in (phrases, verifier_log):
-            monkeypatch.setattr(module, "ROUNDS", 1)
+__all__ = ["beside_neighbour", "patient"]
 
 
 @pytest.fixture(autouse=True)

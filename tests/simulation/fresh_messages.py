@@ -40,8 +40,8 @@ class FreshMessages:
         self.compared = 0
         send = Sender.send
 
-        async def send_and_remember(sender: Sender, queued: OutboxMessage, message: Message, *args: Any) -> Any:
-            place = await send(sender, queued, message, *args)
+        async def send_and_remember(sender: Sender, queued: OutboxMessage, message: Message, *args, **options) -> Any:
+            place = await send(sender, queued, message, *args, **options)
             self._sent[place] = message
             return place
 

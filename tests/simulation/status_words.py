@@ -30,7 +30,7 @@ _PHRASES = (
     ),
     (Standing.REPLACED, r"This decision (has been replaced|was rescinded)"),
     (Standing.WAITING, r"(Result d|D)isputed|Members have since disputed|To be confirmed"),
-    (Standing.ENDED, r"Vetoed|Not ratified|Tied\. Final|Withdrawn|Stop: decision withdrawn"),
+    (Standing.ENDED, r"Vetoed|Not ratified|Rescission not ratified|Tied\. Final|Withdrawn|Stop: decision withdrawn"),
     (Standing.WAITING, r"([^.:]*, s|S)ignature declined|The signatory declined|It still awaited|It awaits"),
     (
         Standing.WAITING,

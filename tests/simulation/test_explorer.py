@@ -127,6 +127,7 @@ async def test_confidential_words_are_reported_if_an_outsider_or_a_ruled_out_mem
     await press(steps, LEAD, "open.more")
     assert not await steps.submit(LEAD, {"title": "zq1x", "text": "Review a complaint.", "confidential": "Staffing"})
     await send(steps, MEMBER, "zq1x")
+    await press(steps, MEMBER, "message.open")
     await declare(steps)
     await press(steps, LEAD, "message.open")
     await press(steps, LEAD, "conflict.rule.withdraw")

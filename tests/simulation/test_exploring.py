@@ -21,9 +21,10 @@ def test_exploring_a_committee_finds_no_fault(committee):
     assert len(report.forms) >= 10
 
 
-def test_a_sequence_repeats_from_its_seed_and_memory_without_those_before_it(tmp_path):
+@pytest.mark.parametrize("steps", ["30", *in_long_tier(["100"])])
+def test_a_sequence_repeats_from_its_seed_and_memory_without_those_before_it(tmp_path, steps):
     def explore(name, *arguments):
-        run(parse_options(["--steps", "100", "--logs", str(tmp_path / name), *arguments]))
+        run(parse_options(["--steps", steps, "--logs", str(tmp_path / name), *arguments]))
         folder = tmp_path / name / "3"
         with closing(sqlite3.connect(next(folder.glob("*.db")))) as database:
             messages = database.execute("SELECT id, key, ready_at, sent_ts FROM outbox ORDER BY number").fetchall()

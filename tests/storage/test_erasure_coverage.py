@@ -7,7 +7,16 @@ from sqlalchemy.types import TypeDecorator
 
 from storage.columns import Instant, Words
 from storage.facts.base import METADATA
-from storage.proof.text_columns import NOT_PERSONAL, NOT_SEARCHED, PERSONAL, SEARCHED, SHORT_TEXT, SUBJECT_COLUMNS
+from storage.proof.scope import BUSINESS_FIELDS, Scope
+from storage.proof.text_columns import (
+    COPIES,
+    NOT_PERSONAL,
+    NOT_SEARCHED,
+    PERSONAL,
+    SEARCHED,
+    SHORT_TEXT,
+    SUBJECT_COLUMNS,
+)
 
 ADVICE = "cover or excuse these columns in storage/proof/text_columns.py"
 NOT_TYPED_BY_NAME = {
@@ -15,9 +24,9 @@ NOT_TYPED_BY_NAME = {
         about account adds_to again_of answers asked attendee author ballot became body bot budget channel corrected_as
         correction corrects cover decision earlier grantor holder holder_person id interest item key later mandate
         matter meeting meetings member message office origin owner parent person presenter presiding ref replaces
-        request rule seat sent_channel sponsors subject named_votes taken_order team to uploads uuid was
+        request rule seat sent_channel sponsors subject named_votes not_taken taken_order team to uploads uuid was
         outside_approvals valid_approvals void_approvals
-        covers heading motion_covers part authority_seat authority_person
+        covers heading motion_covers part authority_seat authority_person kept_from
     """,
     "It holds a code.": """
         answer_type claim clause consent decision_class document duty ended ending kind language money_class
@@ -83,6 +92,27 @@ def test_every_typed_column_is_erased_with_the_person_whom_it_is_about_or_is_exc
         if not ("id" in (names := set(METADATA.tables[table].c.keys())) and names.intersection(SUBJECT_COLUMNS))
     ]
     assert set(unknown) == found_indirectly, ADVICE
+
+
+def test_every_searched_column_says_which_business_it_is_about():
+    """Otherwise only someone who may read all of its committee's business can erase from it."""
+    unknown = {
+        f"{table}.{column}"
+        for table, columns in SEARCHED.items()
+        for column in columns
+        if table not in COPIES and BUSINESS_FIELDS.keys().isdisjoint((table, f"{table}.{column}"))
+    }
+    assert unknown == set(), "list these in storage/proof/scope.py"
+    for name, fields in BUSINESS_FIELDS.items():
+        assert name == "translations" or set(fields) <= set(METADATA.tables[name.partition(".")[0]].c.keys()), name
+
+
+def test_text_whose_business_is_unknown_is_not_searched_for_someone_who_may_not_read_it_all():
+    scope = Scope(hidden=frozenset({"ITEM"}), partly_hidden=frozenset({"CLUSTER", "MEETING"}))
+    for body, is_searched in (("CLUSTER", False), ("COUNCIL", True)):
+        assert scope.has_cell("newtable", "words", {"id": "ROW"}, body) is is_searched
+        assert scope.has_cell("sittings", "new_column", {"meeting": "OTHER"}, body) is is_searched
+        assert scope.has_event(body, "slack:new:event", '{"data": {"words": "0"}}') is is_searched
 
 
 def test_the_lists_name_only_columns_that_exist():

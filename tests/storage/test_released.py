@@ -19,7 +19,14 @@ ALWAYS_EMPTY = {"erasing", "pendingupgrades"}
 """`erasing` has a row only inside the transaction that erases text. `pendingupgrades` is filled only by migrations."""
 
 
-@pytest.fixture(params=EACH, ids="-".join)
+def is_repeat(release, kind):
+    """CI opens every release on SQLite. On PostgreSQL the oldest goes through every revision, and the newest holds most."""
+    return kind == "postgresql" and release not in (RELEASES[0], RELEASES[-1])
+
+
+@pytest.fixture(
+    params=[pytest.param(pair, id="-".join(pair), marks=[pytest.mark.long] * is_repeat(*pair)) for pair in EACH]
+)
 def kept(request, tmp_path):
     return opened(*request.param, tmp_path)
 
@@ -50,7 +57,7 @@ def empty_tables(url):
 
 
 def test_the_database_of_each_release_is_kept():
-    assert {"0025", "0062", "0085", "0110", "0130", "0139", "0144", "0147"} <= set(RELEASES)
+    assert {"0025", "0062", "0085", "0110", "0130", "0139", "0144", "0147", "0169"} <= set(RELEASES)
 
 
 @pytest.mark.parametrize(("release", "kind"), EACH)
@@ -64,6 +71,8 @@ def test_every_row_of_every_table_is_kept_by_todays_revisions_and_by_a_later_one
     columns = columns_of(database)
     queueing = {'"state"', '"redraw"', '"version"', '"attempts"', '"why"'}  # An upgrade can redraw a message.
     columns["outbox"] = [name for name in columns["outbox"] if name not in queueing]
+    if "pendingupgrades" in columns:  # An upgrade adds the step that recalls confidential files.
+        columns["pendingupgrades WHERE step <> 'files'"] = columns.pop("pendingupgrades")
     before = contents(database, columns)
     store.migrate()
     assert has_current_schema(store)

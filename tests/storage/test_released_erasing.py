@@ -15,6 +15,7 @@ from bot.services.bodies.erasure import Erase, WordsErased, erase
 from bot.services.briefs.explanation import VerifyQuery, verify
 from storage.facts.base import METADATA
 from storage.proof.erasing import OF_TEAM, TYPED
+from storage.proof.scope import Scope
 from storage.proof.text_columns import is_json
 from tests.storage.released.kept import since, upgraded
 from tests.support.services.logged import find_free_text
@@ -79,7 +80,7 @@ async def test_a_former_members_name_goes_from_every_table(world):
     (body, *_) = await world.look(lambda tx: tx.bodies())
 
     def erase_although_still_a_deputy(tx, _):
-        tx.apply_erasure(tx.plan_erasure(tx.describe_target(body.id, "", person.id, "[Erased]")))
+        tx.apply_erasure(tx.plan_erasure(tx.describe_target(body.id, "", person.id, "[Erased]", Scope())))
         tx.log(body.id, "terminal:record:erased", {"person": person.id})
 
     await world.do(erase_although_still_a_deputy, VerifyQuery, "")

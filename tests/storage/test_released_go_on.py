@@ -46,7 +46,7 @@ from bot.services.shared_writes.files import FILE
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.proxies import AnswerProxy, answer_proxy
 from bot.text import tongues
-from bot.views.messages import render
+from bot.views.messages import AT_MEETINGS, render
 from storage import tables as t
 from storage.facts import DraftState, MinutesState, OfferState, SittingState
 from storage.facts.meeting_entries import MeetingEntry
@@ -100,8 +100,9 @@ async def test_offers_on_an_open_decision_are_answered_its_conflict_is_ruled_on_
     lifts = await decision(world, LIFTS)
     (offered,) = [one for one in await world.look(lambda tx: tx.nominations(decision=lifts)) if one.seat == "nursing"]
     await world.do(answer_nomination, AnswerNomination, OTHER, nomination=offered.id, accept=True)
-    (lodged,) = [one for one in await world.look(lambda tx: tx.proxies(lifts)) if one.state is OfferState.OFFERED]
-    await world.do(answer_proxy, AnswerProxy, LEAD, proxy=lodged.id, accept=True)
+    for lodged in await world.look(lambda tx: tx.proxies(lifts)):
+        if lodged.state is OfferState.OFFERED:  # From 0.8.0, an instructed proxy needs no answer.
+            await world.do(answer_proxy, AnswerProxy, LEAD, proxy=lodged.id, accept=True)
     (declared,) = await world.look(lambda tx: tx.conflicts(lifts))
     await world.do(rule_on_conflict, RuleOnConflict, LEAD, conflict=declared.id, ruling=Ruling.WITHDRAW)
     assert (await world.vote(lifts, OTHER)).seat == "nursing"
@@ -282,8 +283,9 @@ async def test_every_queued_message_and_one_sent_message_of_each_kind_can_be_ren
         elif stored.kind not in GUEST_KINDS:
             facts, language = await load_message_data(reader.store, stored)
             message = render(stored.kind, facts, stored.data, tongues(language), again=bool(stored.sent_ts))
-            if stored.redraw and stored.sent_ts and stored.decision and facts is None:
-                assert message is None, "someone who can no longer see a decision keeps the message that they have"
+            has_subject = stored.decision or stored.kind in AT_MEETINGS
+            if stored.redraw and stored.sent_ts and has_subject and facts is None:
+                assert message is None, "someone who can no longer see its subject keeps the message that they have"
             elif key in queued and message is None:
                 assert stored.kind in ("reminder", "conflict-ruling"), "only a request can be out of date"
             elif key in queued:

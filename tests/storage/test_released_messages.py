@@ -6,7 +6,7 @@ import pytest
 
 from bot.views.messages import AT_MEETINGS
 from storage.facts.acts import Redraw
-from tests.storage.released.kept import EACH, before, opened, since, upgraded
+from tests.storage.released.kept import EACH, before, opened, upgraded
 from tests.support.storage.raw import execute
 
 
@@ -24,7 +24,7 @@ def test_each_message_about_a_meeting_is_given_its_id(release, tmp_path):
             assert bool(sent_hash) == bool(sent_ts and taken), "Its first edit is sent, and it is never posted again."
 
 
-@pytest.mark.parametrize("release", since("0147"), ids="-".join)
+@pytest.mark.parametrize("release", [("0147", "sqlite"), ("0147", "postgresql")], ids="-".join)
 def test_the_direct_messages_about_confidential_items_are_redrawn_and_none_is_sent_again(release, tmp_path):
     (tmp_path / "old").mkdir()
     old_states = dict(execute(opened(*release, tmp_path / "old"), "SELECT number, state FROM outbox"))

@@ -1,4 +1,4 @@
-"""Fixtures for stories: a demo for each test, and browser windows on it."""
+"""Fixtures for stories: a demo for each test, and windows on it."""
 
 from typing import TYPE_CHECKING
 
@@ -8,17 +8,24 @@ from playwright.async_api import expect
 from bot.delivery import outbox as delivery
 from tests.stories.received import listening
 from tests.support.browsers import TIMEOUT_SECONDS, WIDE, browser
-from tests.support.databases import skip_disk_flushes
 from tests.support.stories.coverage_map import TOLD
 from tests.support.stories.sent_forms import each_sent_twice
+from tests.support.stories.text_window import TextWindow, watch_background_tasks
 from tests.support.stories.window import Window
 from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
 
 if TYPE_CHECKING:
     from tests.support.stories.workspace import Workspace
 
-__all__ = ["browser", "skip_disk_flushes"]
+__all__ = ["browser"]
 PASSED = pytest.StashKey[bool]()
+WINDOWS = ("text", pytest.param("browser", marks=(pytest.mark.browser, pytest.mark.long)))
+
+
+def pytest_generate_tests(metafunc):
+    """Play a story without a browser, and repeat it in one in the long tier. One marked `browser` always uses one."""
+    if "visit" in metafunc.fixturenames and not metafunc.definition.get_closest_marker("browser"):
+        metafunc.parametrize("visit", WINDOWS, indirect=True)
 
 
 @pytest.hookimpl(wrapper=True)
@@ -54,11 +61,28 @@ def claims_checked(request):
     with listening() as heard:
         yield
     if request.node.stash.get(PASSED, False):
-        assert TOLD.get(request.node.name, frozenset()) <= heard, "the story no longer does all that it claims"
+        assert TOLD.get(request.node.originalname, frozenset()) <= heard, "the story no longer does all that it claims"
 
 
 @pytest.fixture
-async def visit(browser, demo, claims_checked):
+def visit(request, demo, claims_checked):
+    """Return a function that opens a window as a user: a `Window` or a `TextWindow`."""
+    return request.getfixturevalue("visit_page" if request.node.get_closest_marker("browser") else "visit_text")
+
+
+@pytest.fixture
+def visit_text(demo):
+    async def go(who: str = "U0LEAD", place: str = CHANNEL) -> TextWindow:
+        window = TextWindow(demo, who, place, background_tasks)
+        await window.enter()
+        return window
+
+    with watch_background_tasks() as background_tasks:
+        yield go
+
+
+@pytest.fixture
+async def visit_page(browser, demo):
     """Open a browser window as a user. Any error in its console fails the test.
 
     Animations are off, because they take half of the browser's processor time.

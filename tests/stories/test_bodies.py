@@ -186,7 +186,7 @@ async def test_somebody_is_appointed_and_somebody_leaves(workspace):
     await workspace.said("is appointed from 24 Nov: Dental Collaborative Lead")
     left = await appoint(workspace, what="leaves", place="seat:gp", agreed="Letter of 1 November")
     assert left.result == "clear", left.errors
-    await workspace.said("leaves on 24 Nov: General Practice Collaborative Lead")
+    await workspace.said("left on 24 Nov: General Practice Collaborative Lead")
     members = (await workspace.slack.command("U0LEAD", CHANNEL, "/quorate members")).as_json()["text"]
     assert "1 vacancy" in members
     await workspace.slack.command("U0GP", CHANNEL, "/quorate appoint")

@@ -122,7 +122,7 @@ async def test_the_approver_is_told_who_loses_a_role_and_a_member_who_now_attend
         assert "U0THIRDSECTOR" not in page
     await submit(workspace, CHAIR)
     assert ("attendee", "third-sector", "U0THIRDSECTOR") in await read_cluster(workspace, list_holders)
-    told = await workspace.told("U0PHARMACY", "Your appointment ends")
+    told = await workspace.told("U0PHARMACY", "Your appointment ended on 24 Nov")
     assert "Community Pharmacy Collaborative Lead" in told["text"]
 
 

@@ -6,15 +6,17 @@ from zoneinfo import ZoneInfo
 from bot.cli.doctor.live.run import list_manual_checks
 from bot.delivery import outbox
 from bot.handlers.decisions import proposals
+from bot.handlers.meetings import papers
 from bot.runtime.settings import Settings
 from tests.support.databases import sqlite_url
+from tests.support.imports.workbooks import save
 from tests.support.simulated import hand_in, list_dms
 from tests.support.stories.body_set_up import GENERAL, send_for_activation, start_setup
 from tests.support.stories.console import Console
 from tests.support.stories.workspace import is_card, open_workspace, shown
 from tests.support.stories.your_rules import open_rule
 from tests.support.waiting import TIMEOUT_SECONDS, LoopLimit
-from tests.support.writers.uploaded import make_pdf
+from tests.support.writers.uploaded import make_pdf, make_word
 
 LEAD, SECRETARY, SIGNATORY = "U0LEAD", "U0SECRETARY", "U0SIGNATORY"
 CHECKLIST = " ".join(list_manual_checks(Settings(smtp_url=None)))
@@ -70,7 +72,7 @@ class Person(Console):
         """Open the newest confidential message that has this control, and tap it."""
         await self.workspace.move(seconds=1, settle=True)
         for message in reversed(list_dms(self.slack, self.user)):
-            if find_control(message, quoted("Read in confidence")):
+            if any(find_control(message, quoted(way)) for way in ("Read in confidence", "Read and vote")):
                 await self.workspace.open_message(self.user, message)
                 if control := find_control(self.view, label):
                     await self.slack.press_view(self.user, control[0], control[1], block_id=control[2])
@@ -126,7 +128,8 @@ async def start_vote(lead):
 async def decide(workspace, lead, secretary, signatory):
     await secretary.open_papers()
     await workspace.told(SECRETARY, quoted("View the card and its thread"))
-    await lead.tap_message(quoted("Declare an interest"), GENERAL)
+    await lead.tap_message(quoted("Read and vote"), GENERAL)
+    await lead.tap(quoted("Declare an interest"))
     await lead.submit(kind="personal", nature="My cousin sells paint.")
     await secretary.tap_in_confidence(quoted("Can vote"))
     await secretary.slack.dismiss(SECRETARY)
@@ -142,7 +145,21 @@ async def decide(workspace, lead, secretary, signatory):
     await lead.slack.dismiss(LEAD)
 
 
-async def start_meeting(workspace, lead):
+async def add_papers(secretary, lead):
+    await secretary.type("/quorate agenda")
+    await secretary.tap("Add papers")
+    fields = [block["block_id"] for block in secretary.view["blocks"] if block["type"] == "input"]
+    files = {"Plan.pdf": make_pdf("Plan"), "Report.docx": make_word(), "Costs.xlsx": save({"Costs": [["Door", 90]]})}
+    *first, last = (hand_in(secretary.slack, name, data) for name, data in files.items())
+    await secretary.slack.submit(SECRETARY, {fields[0]: first, fields[1]: [last]})
+    assert "3 papers added." in secretary.text
+    await lead.type("/quorate agenda")
+    await lead.tap("Papers")
+    await lead.tap("Download all: Part I")
+    await lead.workspace.until(lambda: "costs" in str(list_dms(lead.slack, LEAD)[-3:]).lower(), "the Excel file")
+
+
+async def start_meeting(workspace, lead, secretary):
     await workspace.advance(timedelta(minutes=2))
     at = workspace.demo.clock.now().astimezone(ZoneInfo("Europe/London")) - timedelta(minutes=1)
     await lead.type("/quorate meetings")
@@ -151,7 +168,7 @@ async def start_meeting(workspace, lead):
     await lead.submit(date=f"{at:%Y-%m-%d}", time=f"{at:%H:%M}", matters="Doors", **notice)
     ratification = next(block["block_id"] for block in lead.view["blocks"] if block["block_id"].startswith("line."))
     await lead.send("Save meeting", part_two=[quoted("None")], **{ratification: quoted("Not in my list: keep it")})
-    await lead.tap("Record meeting")
+    await add_papers(secretary, lead)
     await lead.type("/quorate run")
     await lead.tap("Everyone is here")
     assert "2 present" in await lead.send("Start meeting")
@@ -193,12 +210,13 @@ async def erase_a_word(workspace, lead):
 
 async def test_the_checklist_leads_from_an_empty_workspace_to_a_ratified_decision(tmp_path, monkeypatch):
     monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0.0)
-    monkeypatch.setattr(proposals, "WAIT_SECONDS", TIMEOUT_SECONDS)
+    for handlers in (proposals, papers):
+        monkeypatch.setattr(handlers, "WAIT_SECONDS", TIMEOUT_SECONDS)
     async with open_workspace(sqlite_url(tmp_path), story=False) as workspace:
         lead, secretary, signatory = (Person(workspace, user) for user in (LEAD, SECRETARY, SIGNATORY))
         await set_up(workspace, lead, secretary)
         await start_vote(lead)
         await decide(workspace, lead, secretary, signatory)
-        await start_meeting(workspace, lead)
+        await start_meeting(workspace, lead, secretary)
         await run_meeting(lead, secretary)
         await erase_a_word(workspace, lead)

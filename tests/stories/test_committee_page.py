@@ -3,13 +3,13 @@
 import re
 
 import pytest
-from playwright.async_api import expect
 
 from bot.services.briefs import search
 from bot.services.imports.record_imports import TakeEarlier, take_earlier
 from storage.facts import Act
 from tests.stories.acts import HOME, OPEN, Step, play
 from tests.stories.deciding.talks import MATTER, opens
+from tests.support.stories.text_window import expect
 from tests.support.stories.workspace import CHANNEL
 from tests.support.views.reading import read
 
@@ -82,7 +82,8 @@ async def test_a_committees_page_leads_to_each_of_its_screens_and_back(visit):
     await play(window, [Step(who=MAIR, at=HOME, row="Rhydfelin Cluster", taps="committee.open", keeps=True)])
     for place, text in (SCREENS | IN_MENU).items():
         await play(window, [Step(who=MAIR, at=OPEN, taps=f"committee.{place}", shows=(text,), keeps=True)])
-        await window.dialog.get_by_role("button", name="Back").last.click()
+        await expect(window.dialog).to_contain_text("Back")
+        await window.back()
         await expect(window.dialog).to_contain_text("1 open vote")
 
 

@@ -206,11 +206,12 @@ async def test_an_unanswered_request_loses_its_buttons_and_its_task_when_its_tim
     assert "task.open" not in str(await away.slack.home(DEPUTY))
 
 
-async def test_new_cover_for_a_meeting_replaces_the_old_and_no_one_leaves_it(away):
+async def test_a_proxy_for_a_meeting_joins_its_deputy_and_no_one_leaves_them(away):
     await ask(away, "meeting", "deputy")
     await answer(away, DEPUTY)
     await ask(away, "meeting", "proxy")
-    assert (await away.stored())["mandates"] == [(MEMBER, "proxy", HOLDER, True, False, None)]
+    cover = [(MEMBER, "alternate", DEPUTY, True, False, None), (MEMBER, "proxy", HOLDER, True, False, None)]
+    assert (await away.stored())["mandates"] == cover
     await away.enter(MEMBER, "/apologies")
     await away.send(MEMBER)
     await away.confirmed(MEMBER, "Your cover stays in place until you end it.")
@@ -288,9 +289,8 @@ async def test_the_three_forms_start_on_the_same_committee(away):
 async def test_no_private_copy_of_a_confidential_vote_keeps_its_buttons_after_the_close(away):
     await opens(away.workspace, CHANNEL, confidential="It names staff.")
     workspace, slack = away.workspace, away.slack
-    copies = {user: await workspace.told(user, "Confidential vote") for user in ("U0GP", MEMBER)}
-    assert "have voted" not in await workspace.open_message("U0GP", copies["U0GP"]), "it has no turnout"
-    await slack.dismiss("U0GP")
+    copies = {user: await workspace.told(user, "Confidential: It names staff") for user in ("U0GP", MEMBER)}
+    assert "have voted" not in shown(copies["U0GP"]), "it has no turnout"
 
     def get_copy(user):
         return next(message for message in list_dms(slack, user) if message["ts"] == copies[user]["ts"])
@@ -302,8 +302,8 @@ async def test_no_private_copy_of_a_confidential_vote_keeps_its_buttons_after_th
     await workspace.until(lambda: "message.open" not in slack.actions(get_copy(MEMBER)), "the copy to be withheld")
     await workspace.advance(timedelta(days=4))
     await workspace.until(lambda: slack.actions(get_copy(MEMBER)) == ["decision.explain"], "the closed copy")
-    await workspace.open_message("U0GP", copies["U0GP"])
-    assert slack.actions(slack.view("U0GP")) == ["decision.explain"]
+    assert "No decision" in await workspace.open_message("U0GP", copies["U0GP"])
+    assert "vote.for" not in slack.actions(slack.view("U0GP"))
 
 
 @pytest.mark.parametrize("cover", ["deputy", "proxy"])
@@ -387,6 +387,10 @@ async def test_the_receipt_for_a_holders_own_vote_offers_the_proxy_until_it_is_c
         await away.workspace.until(lambda: "You voted Against as" in inbox(away, HOLDER)[0], "the proxy's receipt")
         await away.workspace.until(lambda: "You voted Against as" in str(away.slack.view(HOLDER)), "the updated task")
         await wait_until_gone(away, [HOLDER], [prompt])
+        assert "proxyvote.for" not in away.slack.actions(away.slack.view(HOLDER))
+        await away.slack.press_view(HOLDER, "vote.change")
+        await away.slack.press_view(HOLDER, "proxyvote.for")
+        await away.workspace.until(lambda: "You voted For as" in str(away.slack.view(HOLDER)), "the changed vote")
 
 
 async def test_an_older_receipt_casts_the_proxy_and_shows_both_votes_until_the_member_votes(away, monkeypatch):

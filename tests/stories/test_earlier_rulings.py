@@ -2,15 +2,11 @@
 
 from datetime import datetime, timedelta
 
-import pytest
-from playwright.async_api import expect
-
 from tests.support.stories.forms import find_option
 from tests.support.stories.meetings.running import called
+from tests.support.stories.text_window import expect
 from tests.support.stories.workspace import CHANNEL
 from tests.support.stories.years import YEAR
-
-pytestmark = pytest.mark.browser
 
 
 async def test_a_ruling_applies_to_the_next_vote_until_the_lead_changes_it(demo, visit):
@@ -72,6 +68,6 @@ async def test_the_lead_extends_a_ruling_to_the_next_line(demo, visit):
     window = await visit("U0LEAD", CHANNEL)
     await window.go("Quorate – Messages")
     request = await window.sees("Stops before: 4 Church Row")
-    await request.locator("select").select_option(label="4 Church Row")
+    await window.pick(request, "4 Church Row")
     await window.tap(await window.sees("Stops before: 5 Flu clinics"), "item.rule.withdraw")
     await demo.told("U0DENTAL", "also applies to its sub-item")

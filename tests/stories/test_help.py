@@ -6,6 +6,7 @@ import pytest
 
 from bot.views.components.help import GROUPS, UNLISTED
 from tests.stories.acts import Step, play
+from tests.support.stories.text_window import expect
 from tests.support.stories.workspace import CHANNEL, shown
 
 MEMBER, CHAIR = "U0DENTAL", "U0LEAD"
@@ -183,4 +184,4 @@ async def test_each_short_command_opens_its_screen(visit):
     await window.type("/quorate todo")
     await window.type("/quorate help")
     await window.tap(await window.sees("What do you want to do?"), "open-home")
-    await window.page.locator("#home-blocks").get_by_text("Your committees").wait_for()
+    await expect(window.home).to_contain_text("Your committees")

@@ -164,10 +164,10 @@ async def test_show_all_lists_homes_tasks_first_and_the_later_ones_apart(workspa
     assert blocks[later + 1]["accessory"]
 
 
-async def test_papers_say_what_they_wait_for(workspace):
+async def test_the_agenda_says_when_its_papers_are_due(workspace):
     await workspace.slack.home(SECRETARY)
     await workspace.slack.press_view(SECRETARY, "agenda.edit", home=True)
-    assert "Papers can be sent once the agenda is agreed." in window(workspace, SECRETARY)
+    assert "Papers are due by Fri 11 Dec." in window(workspace, SECRETARY)
 
 
 async def test_ratify_says_when_nothing_is_waiting(workspace):

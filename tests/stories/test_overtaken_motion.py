@@ -26,5 +26,6 @@ async def test_the_motion_reaches_the_minutes_without_retyping_and_only_the_vote
     minutes = await story.do(secretary.submit(confirmed="yes"))
     for line in ("Two quotes were read.", "Motion agreed: Repair the boiler", "£4,200", f"{ref} replaced this motion"):
         assert minutes.count(line) == 1
-    assert "£95,000 left" in minutes
     assert "Not reached" not in minutes
+    await story.workspace.slack.command(SECRETARY, CHANNEL, "/quorate budgets")
+    await story.workspace.shown_privately(SECRETARY, "£95,000 left")

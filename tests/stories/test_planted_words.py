@@ -165,6 +165,110 @@ async def test_a_vote_with_its_replacement_and_rescission(room, tmp_path):
     assert await room.read_site(tmp_path / "site") == set()
 
 
+async def start_in_public(room):
+    await room.types("GP", "/quorate open")
+    await room.console("GP").submit(title="ZebraProposal", text="That ZebraProposed.")
+    await room.taps("LEAD", "proposal.edit", on="ZebraProposal")
+    await room.taps("LEAD", "open.more")
+    wording = {"title": "ZebraTitle", "text": "That ZebraMotion is paid.", "papers": "https://example.org/ZebraLink"}
+    await room.console("LEAD").submit(**wording, amount="7,000", date=str(room.day(2)), time="12:00")
+    await room.said("ZebraTitle")
+    await room.types("GP", f"/quorate explain {ref(2)}")
+    await room.taps("GP", "comment.add")
+    await room.sends("GP", words="ZebraComment")
+    await room.taps("GP", "vote.for", on="ZebraTitle")
+    await room.settle()
+
+
+async def close_in_public(room):
+    for who in VOTERS:
+        await room.taps(who, "vote.for", on="ZebraMotion")
+    await room.goes_to(room.at(8, 13))
+    await room.settle()
+
+
+async def mark_vote(room):
+    await room.types("SECRETARY", f"/quorate explain {ref(2)}")
+    await room.taps("SECRETARY", "decision.confidential")
+    await room.sends("SECRETARY", reason=WHY)
+    await room.settle()
+
+
+async def restart(room):
+    await room.types("LEAD", f"/quorate explain {ref(2)}")
+    await room.taps("LEAD", "decision.change")
+    await room.taps("LEAD", "decision.correct")
+    await room.console("LEAD").submit(confidential=WHY)
+    await room.settle()
+
+
+def list_with_words(room):
+    slack = room.slack
+    threads = [reply for card in slack.messages(CHANNEL, "U0LEAD") for reply in card.get("replies", ())]
+    return [message for message in (*room.list_kept(), *threads) if find_words(message)]
+
+
+@pytest.mark.parametrize(
+    "steps", [[mark_vote], [close_in_public, mark_vote], [restart]], ids=["open", "closed", "restarted"]
+)
+async def test_a_vote_that_is_marked_late(room, steps, tmp_path):
+    await start_in_public(room)
+    assert "zebratitle" in await room.read_windows("FINANCE")
+    for step in steps:
+        await step(room)
+
+    assert list_with_words(room) == []
+    assert "zebramotion" in await room.read_windows("GP", "message.open")
+    assert await room.read_windows("FINANCE") == set()
+    for command in ("log", "log paid", f"explain {ref(2)}", f"withdraw {ref(2)}", f"notice {ref(2)}", "agenda"):
+        shown = await room.types("FINANCE", f"/quorate {command}")
+        assert find_words(shown, room.slack.view("U0FINANCE")) == set()
+        await room.leaves("FINANCE")
+    assert list_with_words(room) == []
+    assert await room.read_site(tmp_path / "site") == set()
+
+
+@pytest.mark.provokes("undeliverable")  # Other edits are refused too.
+@pytest.mark.parametrize("code", ["edit_window_closed", "restricted_action"])
+async def test_a_message_that_cannot_be_edited_is_deleted_and_an_open_vote_gets_a_new_card(room, code):
+    await start_in_public(room)
+    before = {message["ts"] for message in room.list_kept()}
+    unrelated = {
+        message["ts"] for message in room.list_kept() if not find_words(message) and ref(2) not in str(message)
+    }
+    room.slack.weather.add(method="chat.update", kind="error", code=code)
+
+    await mark_vote(room)
+
+    assert list_with_words(room) == []
+    new = [message for message in room.slack.messages(CHANNEL, "U0LEAD") if message["ts"] not in before]
+    assert sum(ref(2) in str(message) for message in new if not message["ephemeral"]) == 1
+    assert unrelated <= {message["ts"] for message in room.list_kept()}
+
+
+async def test_an_edit_that_fails_for_a_while_deletes_nothing(room):
+    await start_in_public(room)
+    before = {message["ts"] for message in room.list_kept()}
+    room.slack.weather.add(method="chat.update", kind="error", code="service_unavailable", count=3)
+    await mark_vote(room)
+    await room.workspace.move(seconds=60, settle=True)
+    assert list_with_words(room) == []
+    assert before <= {message["ts"] for message in room.list_kept()}
+
+
+@pytest.mark.provokes("undeliverable")
+async def test_the_secretary_is_told_of_each_conversation_where_words_are_left(room):
+    await start_in_public(room)
+    room.slack.weather.add(method="chat.update", kind="error", code="edit_window_closed")
+    room.slack.weather.add(method="chat.delete", kind="error", code="cant_delete_message")
+    await mark_vote(room)
+    alerts = [message["text"] for message in list_dms(room.slack, "U0SECRETARY") if "would not edit" in message["text"]]
+    assert sum("sent to the channel" in alert for alert in alerts) == 1
+    assert (
+        sum("U0GP" in str(message) for message in list_dms(room.slack, "U0SECRETARY") if message["text"] in alerts) == 1
+    )
+
+
 async def call_meeting(room, **confidential):
     await room.types("LEAD", "/quorate meeting new")
     await room.taps("LEAD", "call.kind", "additional")
@@ -182,7 +286,7 @@ async def call_meeting(room, **confidential):
     await room.types("LEAD", "/quorate agenda")
     await room.taps("LEAD", "agenda.agree")
     await room.taps("DEVELOPMENTMANAGER", "agenda.agree", on="Agree the agenda")
-    await room.said("Agenda agreed")
+    await room.said("Agenda and papers")
     await room.leaves()
 
 

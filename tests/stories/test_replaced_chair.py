@@ -12,7 +12,7 @@ async def test_their_copy_is_hidden_at_once_and_their_deputy_is_told_whose_cover
     await slack.command(LEAD, CHANNEL, "/quorate open Okapi settlement")
     await slack.press_view(LEAD, "open.more")
     assert not await chair.try_submit(text="That we settle.", confidential="Staffing")
-    copy = await workspace.told(LEAD, "Confidential vote")
+    copy = await workspace.told(LEAD, "Confidential: Staffing")
     assert "Okapi" in await workspace.open_message(LEAD, copy)
     await slack.dismiss(LEAD)
     await slack.command(LEAD, CHANNEL, "/quorate away")

@@ -25,6 +25,7 @@ from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import WithdrawDecision, open_decision, withdraw_decision
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.calling import CallMeeting, call_meeting
+from bot.services.participants.kept_out import KeptOutChange
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from tests.support.clock import read_now
 from tests.support.databases import new_database
@@ -32,6 +33,8 @@ from tests.support.operating.restoring import Database, act, erase_text, start_v
 from tests.support.services.world import FILL, terms_data
 from tests.support.simulated import list_dms
 from tests.support.stories.workspace import CHANNEL, open_workspace, shown
+
+pytestmark = pytest.mark.own_files
 
 PAUSED = "This committee is paused."
 LOST = "lost when Quorate was restored from a backup"
@@ -370,3 +373,26 @@ async def test_a_chairs_action_that_was_withdrawn_after_the_backup_stays_withdra
     await story.accept()
     assert "withdrawn" in (await story.ask("U0GP", f"explain {action.ref}")).lower()
     assert "Final" not in await story.ask("U0GP", "decisions")
+
+
+@on_sqlite
+@pytest.mark.parametrize("is_lost", [False, True], ids=["compared", "asked"])
+async def test_business_that_was_kept_from_the_secretary_after_the_backup_stays_so(story, is_lost):
+    body = await story.find_body()
+    day = (read_now().date() + timedelta(days=20)).isoformat()
+    plan = {"body": body.id, "kind": "ordinary", "date": day, "time": "10:00", "place": "Hub"}
+    await story.run(call_meeting, CallMeeting, "U0LEAD", matters="Pay of Jones", **plan)
+    (item,) = (row["id"] for row in story.database.rows("agendaitems") if "Jones" in row["title"])
+    await story.run(keep_confidential, KeepConfidential, "U0LEAD", item=item, reason="Staffing")
+    assert "Jones" in await story.ask("U0SECRETARY", "agenda")
+    await story.database.back_up()
+    kept_out = KeptOutChange(added=("U0SECRETARY",))
+    await story.run(keep_confidential, KeepConfidential, "U0LEAD", item=item, reason="Staffing", kept_out=kept_out)
+
+    await story.restore(is_lost=is_lost)
+
+    await story.accept()
+    if is_lost:
+        await story.answer_form(**{"kept.U0SECRETARY": [item]})
+    after = await story.ask("U0SECRETARY", "agenda")
+    assert (PAUSED in after, "Jones" in after, "Jones" in await story.ask("U0GP", "agenda")) == (False, False, True)

@@ -29,6 +29,8 @@ from tests.support.operating.restoring import Database, accept, act, find_cluste
 from tests.support.stories.workspace import CHANNEL, open_workspace, shown
 from tests.support.waiting import until
 
+pytestmark = pytest.mark.own_files
+
 on_sqlite = pytest.mark.parametrize("site", ["sqlite"], indirect=True)
 on_postgres = pytest.mark.parametrize("site", [pytest.param("postgresql", marks=pytest.mark.postgres)], indirect=True)
 

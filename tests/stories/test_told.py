@@ -1,33 +1,17 @@
-"""No act without a story in the browser: what people can do in Slack is held against what the stories do."""
+"""Everything that people can do in Slack is done by a story that CI runs."""
 
-import ast
-from functools import cache
 from itertools import chain
-from pathlib import Path
 
 import pytest
 
 from bot.views.components import help as helps
 from tests.stories.received import every_act
 from tests.support.stories.coverage_map import RETIRED, TOLD
-
-HERE = Path(__file__).parent
-BROWSER_FIXTURES = {"visit", "page"}
-
-
-@cache
-def in_a_browser() -> set[str]:
-    """Every test of a story that opens a window of the page."""
-    found = set()
-    for path in HERE.rglob("test_*.py"):
-        for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
-            if isinstance(node, ast.AsyncFunctionDef) and BROWSER_FIXTURES & {arg.arg for arg in node.args.args}:
-                found.add(node.name)
-    return found
+from tests.support.tiers import LONG, get_tier
 
 
 @pytest.mark.parametrize("act", every_act(), ids=min)
-def test_each_verb_button_and_form_has_a_story_in_the_browser(act):
+def test_each_verb_button_and_form_has_a_story(act):
     assert act & RETIRED.union(*TOLD.values()), "add a step to a story of tests/stories, and the act to coverage_map.py"
 
 
@@ -37,6 +21,18 @@ def test_each_verb_of_the_help_page_has_one():
 
 
 @pytest.mark.parametrize("story", TOLD)
-def test_each_story_is_a_test_in_a_browser_and_claims_only_what_there_is(story):
-    assert story in in_a_browser()
+def test_each_story_claims_only_what_there_is(story):
     assert TOLD[story] <= frozenset(chain(*every_act()))
+
+
+def test_ci_runs_each_story_and_checks_its_claims(collected):
+    in_ci = (item for item in collected if get_tier(item) != LONG)
+    assert TOLD.keys() - {item.originalname for item in in_ci if "claims_checked" in item.fixturenames} == set()
+
+
+def test_a_story_leaves_the_browser_to_the_long_tier_only_if_ci_plays_the_same_story(collected):
+    stories = [item for item in collected if "visit" in item.fixturenames]
+    in_ci = {item.nodeid for item in stories if get_tier(item) != LONG}
+    repeats = [item.nodeid for item in stories if item.nodeid.endswith("[browser]")]
+    assert repeats
+    assert [name for name in repeats if name.removesuffix("[browser]") + "[text]" not in in_ci] == []

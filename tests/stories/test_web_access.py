@@ -48,6 +48,8 @@ async def test_rule_12_and_13_a_member_changes_address_joins_slack_and_leaves_it
     assert "Huw Bevan" in (await phone.sign_in(email=LAST)).text
     steps = [
         Step(who=secretary, types="/quorate members", on=("Members",), taps="access.people", shows=(LAST,), keeps=True),
+        Step(who=secretary, at=OPEN, taps="attaching.start", sure=True, shows=("minutes attached",), keeps=True),
+        Step(who=secretary, at=OPEN, taps="attaching.stop", shows=("don’t attach them",), keeps=True),
         Step(who=secretary, at=OPEN, taps="browser.end-all", shows=("signed out of every browser",)),
     ]
     await play(window, steps)

@@ -10,9 +10,7 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 import psycopg
-import pytest
 
-from storage.database import sqlite_file
 from storage.store import Store, create_engine
 from storage.transaction import Consequences
 from tests.support.postgres import PostgresServer
@@ -21,12 +19,6 @@ from tests.support.tiers import forbid_postgres_in_quick_tier
 _numbers = count()
 _SETTINGS = ("autovacuum = off", "full_page_writes = off", "checkpoint_timeout = '1h'")
 """Turn off maintenance, which would keep the server busy with hundreds of databases that are never opened again."""
-
-
-@pytest.fixture(autouse=True)
-def skip_disk_flushes(monkeypatch):
-    """Commit to SQLite without waiting for the disk. `tests/storage` and `tests/faults` test durability."""
-    monkeypatch.setattr(sqlite_file, "_PRAGMAS", (*sqlite_file._PRAGMAS, "synchronous = OFF"))
 
 
 def sqlite_url(tmp_path: Path, *, migrated: bool = True) -> str:
@@ -52,13 +44,16 @@ def new_database(kind: str, tmp_path: Path) -> str:
 def copy_of(url: str, tmp_path: Path) -> str:
     """Copy a database, which must not be open, and return the copy's URL."""
     if url.startswith("sqlite"):
-        path = tmp_path / f"quorate-{next(_numbers)}.db"
-        shutil.copy(url.removeprefix("sqlite:///"), path)
-        copy = f"sqlite:///{path}"
+        copy = copy_file(Path(url.removeprefix("sqlite:///")), tmp_path)
     else:
         copy = _create(f"t{next(_numbers)}", urlsplit(url).path[1:])
     on_copy(url, copy)
     return copy
+
+
+def copy_file(source: Path, folder: Path) -> str:
+    """Copy a SQLite file and return the copy's URL. `tests/support/open_databases.py` replaces this."""
+    return f"sqlite:///{shutil.copy(source, folder / f'quorate-{next(_numbers)}.db')}"
 
 
 def open_bare_store(url: str, clock=None) -> Store:

@@ -15,6 +15,7 @@ from sqlalchemy import Boolean, Table
 
 from storage import tables as t
 from storage.facts.base import METADATA
+from tests.support.open_databases import connect_to_read
 from tests.support.storage.acting import BODY, DECISION
 
 NEIGHBOUR = "T0NEIGHBOUR"
@@ -67,11 +68,15 @@ def add_neighbour(source_url: str, url: str) -> None:
 
 def read_neighbour(url: str) -> dict[str, list]:
     """Return the neighbour's rows by table, in no particular order."""
-    with closing(_connect(url)) as connection:
-        if url.startswith("sqlite"):
-            connection.text_factory = bytes  # Decoding would take as long as reading.
+    if not url.startswith("sqlite"):
+        with closing(_connect(url)) as connection:
+            return dict(connection.execute(_postgres_digests()).fetchall())
+    with connect_to_read(url) as connection:
+        connection.text_factory = bytes  # Decoding would take as long as reading.
+        try:
             return {table.name: connection.execute(_select(table, "*")).fetchall() for table in TABLES}
-        return dict(connection.execute(_postgres_digests()).fetchall())
+        finally:
+            connection.text_factory = str
 
 
 def list_changed_tables(before: dict[str, list], after: dict[str, list]) -> list[str]:

@@ -46,6 +46,7 @@ ACTS = {
     "vote-paper": "add or remove a paper, or send members a note",
     "vote-stand-in": "name a member to stand in on a vote",
     "extension": "extend the deadline",
+    "marking": "mark a decision confidential",
     "disclosure": "end confidentiality",
     "consensus": "agree, raise a concern or block",
     "vote-opening": "move from consensus to a vote",

@@ -8,11 +8,13 @@ from asyncio import sleep  # Some tests replace `asyncio.sleep`.
 
 import pytest
 
+from storage.database import sqlite_file
 from storage.database.sqlite import SqliteEngine
 from tests.support.tiers import QUICK_TESTS, get_function_id
 
 ONE_THREAD_FOLDERS = tuple(
-    f"tests/{name}/" for name in ("clauses", "gallery", "handlers", "outside", "services", "stories", "write_ups")
+    f"tests/{name}/"
+    for name in ("clauses", "gallery", "handlers", "outside", "services", "stop_spending", "stories", "write_ups")
 )
 _run_in_thread = SqliteEngine._on_disk
 
@@ -36,11 +38,26 @@ async def _commit_or_wait(engine, function, *arguments):
         await _run_in_thread(engine, function, *arguments)
 
 
+def avoid_threads(patch: pytest.MonkeyPatch) -> None:
+    patch.setattr(SqliteEngine, "read", _read)
+    patch.setattr(SqliteEngine, "_on_disk", _commit_or_wait)
+
+
+def skip_disk_flushes(patch: pytest.MonkeyPatch) -> None:
+    """Commit to SQLite without waiting for the disk. `tests/storage` and `tests/faults` test durability."""
+    patch.setattr(sqlite_file, "_PRAGMAS", (*sqlite_file._PRAGMAS, "synchronous = OFF"))
+
+
+def avoids_threads(item: pytest.Item) -> bool:
+    keeps_threads = get_function_id(item) in QUICK_TESTS.values() or item.get_closest_marker("browser")
+    return item.nodeid.startswith(ONE_THREAD_FOLDERS) and not keeps_threads
+
+
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_protocol(item):
-    keeps_threads = get_function_id(item) in QUICK_TESTS.values() or item.get_closest_marker("browser")
     with pytest.MonkeyPatch.context() as patch:
-        if item.nodeid.startswith(ONE_THREAD_FOLDERS) and not keeps_threads:
-            patch.setattr(SqliteEngine, "read", _read)
-            patch.setattr(SqliteEngine, "_on_disk", _commit_or_wait)
+        if item.nodeid.startswith(ONE_THREAD_FOLDERS):
+            skip_disk_flushes(patch)
+        if avoids_threads(item):
+            avoid_threads(patch)
         return (yield)

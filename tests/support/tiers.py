@@ -69,6 +69,9 @@ POSTGRES_REPEATS = (
     "tests/storage/test_released_go_on.py",
     "tests/storage/test_released_matters.py",
     "tests/storage/test_released_meetings.py",
+    "tests/storage/test_released_proxies.py",
+    "tests/storage/test_released_rescissions.py",
+    "tests/storage/test_released_sub_items.py",
     "tests/stories/test_erasing.py",
     "tests/stories/test_restore.py",
 )
@@ -82,9 +85,10 @@ RELEASE_REPEATS = (
     "tests/storage/test_released_go_on.py",
     "tests/storage/test_released_matters.py",
     "tests/storage/test_released_messages.py",
+    "tests/storage/test_released_results.py",
 )
-REPEATED_RELEASES = ("0085", "0110", "0130", "0139", "0144")
-LATEST_RELEASE = "0147"
+REPEATED_RELEASES = ("0085", "0110", "0130", "0139", "0144", "0147")
+LATEST_RELEASE = "0169"
 """There a test that CI runs on the latest release's database leaves these, which hold less, to the long tier."""
 
 SLOWEST = (
@@ -150,6 +154,14 @@ def forbid_postgres_in_quick_tier() -> None:
 def in_long_tier(values: Iterable[object]) -> list[object]:
     """Return further parameters, such as more seeds, for a test that CI runs with others."""
     return [pytest.param(value, marks=pytest.mark.long) for value in values]
+
+
+@pytest.fixture
+def collected(request):
+    """Return every test, if this run collected them all. CI does, and collecting them again would take a minute."""
+    if request.config.args_source == pytest.Config.ArgsSource.ARGS:
+        pytest.skip("This needs every test to be collected. Select it with `-k`, and name no path.")
+    return request.config.stash[COLLECTED]
 
 
 def pytest_addoption(parser):

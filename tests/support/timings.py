@@ -1,15 +1,17 @@
 """A pytest plugin that says where a run's time went, and names a test as soon as it has ended its worker."""
 
+import os
 import time
 from collections import defaultdict
+from contextlib import suppress
 from dataclasses import dataclass
-from pathlib import PurePosixPath
+from pathlib import Path, PurePosixPath
 
 import pytest
 
 FOLDER_DEPTH = 3
 """Deeper folders count towards their parent, such as `tests/services/duties`."""
-_PROCESSOR_TIME = pytest.StashKey[float]()
+_PROCESSOR_TIMES = pytest.StashKey[tuple[float, float]]()
 
 
 @dataclass
@@ -40,6 +42,27 @@ class FolderTimes:
             terminalreporter.write_line(f"{totals.tests:7} {totals.elapsed:9.1f} {totals.processor:9.1f}  {folder}")
 
 
+def read_processor_times() -> tuple[float, float]:
+    """Return the seconds used by this process, and by its descendants, such as a browser.
+
+    Those that are still running count only on Linux. A server that detaches itself, as PostgreSQL does, never counts.
+    """
+    ended = os.times()
+    return time.process_time(), ended.children_user + ended.children_system + _sum_running_descendants("self")
+
+
+def _sum_running_descendants(process: str) -> float:
+    seconds = 0.0
+    with suppress(OSError):  # A process or thread can end while it is being read.
+        for thread in Path("/proc", process, "task").iterdir():
+            with suppress(OSError):
+                for child in (thread / "children").read_text().split():
+                    fields = Path("/proc", child, "stat").read_text().rpartition(")")[2].split()
+                    ticks = sum(map(int, fields[11:15]))  # utime, stime, cutime and cstime
+                    seconds += ticks / os.sysconf("SC_CLK_TCK") + _sum_running_descendants(child)
+    return seconds
+
+
 def pytest_addoption(parser):
     parser.addoption("--folder-times", action="store_true", help="print the time that each folder's tests took")
 
@@ -51,7 +74,7 @@ def pytest_configure(config):
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_protocol(item):
-    item.stash[_PROCESSOR_TIME] = time.process_time()
+    item.stash[_PROCESSOR_TIMES] = read_processor_times()
     return (yield)
 
 
@@ -59,7 +82,9 @@ def pytest_runtest_protocol(item):
 def pytest_runtest_makereport(item, call):
     report = yield
     if call.when == "teardown":
-        report.processor_seconds = time.process_time() - item.stash[_PROCESSOR_TIME]
+        # The descendants' total falls if one ends without its parent waiting for it.
+        times = zip(item.stash[_PROCESSOR_TIMES], read_processor_times(), strict=True)
+        report.processor_seconds = sum(max(0.0, end - start) for start, end in times)
     return report
 
 

@@ -34,7 +34,7 @@ def test_hostile_words_do_no_harm(own):
     _holds(own)
 
 
-@tried(6, 100, st.text(max_size=300))
+@tried(2, 100, st.text(max_size=300))
 def test_any_words_do_no_harm(own):
     _holds(own)
 

@@ -99,6 +99,7 @@ _UNDONE = {
     "preside > preside": "meetings/test_roll.py::test_the_lead_takes_the_chair_back_once_the_ruling_is_lifted",
     "record_casting_vote > answer_write_up": "test_undoing.py::test_a_recorded_casting_vote_is_refused",
     "ratify > save_corrections": "corrections/test_ratifications_and_privacy.py::test_a_mistaken_answer_is_put_right_once_confirmed",
+    "ratify_several > save_corrections": "meetings/test_ratifying_several.py::test_one_that_was_ticked_by_mistake_is_corrected",
     "record_outcomes > save_corrections": "test_undoing.py::test_a_refusal_that_was_recorded_by_mistake_is_corrected",
     "close_meeting > reopen_meeting": "corrections/test_next_meeting.py::test_a_reopened_meeting_takes_more_business_which_is_then_confirmed",
     "reopen_meeting > close_meeting": "corrections/test_next_meeting.py::test_a_reopened_meeting_takes_more_business_which_is_then_confirmed",
@@ -114,6 +115,8 @@ _UNDONE = {
     "keep_sub_group > keep_sub_group": "between/test_matters.py::test_on_the_last_day_of_a_sub_group_the_lead_ends_it_or_gives_it_another",
     "answer_draft > answer_draft": "test_undoing.py::test_the_rules_are_changed_back",
     # Confidentiality.
+    "change_kept_out > change_kept_out": "secrecy/test_kept_from.py::test_an_officer_lets_her_back_into_a_vote",
+    "mark_decision > disclose": "secrecy/test_marked_decisions.py::test_a_marking_can_be_taken_back",
     "keep_confidential > keep_confidential": "agenda/test_confidences.py::test_whoever_brought_it_or_runs_the_meeting_marks_it_and_takes_that_back",
     "withhold_interest > withhold_interest": "registers/test_publication.py::test_withheld_details_stay_off_the_site_even_after_the_interest_is_changed",
     "invite > take_back": "agenda/test_inviting.py::test_it_is_taken_back_once_and_can_be_given_again",
@@ -142,6 +145,7 @@ CONFIRMED: dict[str, dict[str, str | Shown | None]] = {
         )
     },
     "move_to_vote": {"consensus.vote": "can’t be undone", "/move-on": HARMLESS, "decision.chosen": HARMLESS},
+    "set_attaching": {"attaching.start": "can’t be recalled", "attaching.stop": HARMLESS},
     "call_vote": {"plan.call-vote": "Every member is asked to vote"},
     "answer_withdrawal": {
         "conflict.in-error.agree": "stop applying",
@@ -223,7 +227,7 @@ OTHERS = {
         bring_forward
         move_item remove_item leave_out agree_agenda send_agenda bring_to_meeting add_paper upload_paper remove_paper
         open_item declare_no_interests add_missing_item undo_deferral date_minutes answer_summons
-        send_papers invite_guest take_item settle_item finish_item set_progress record_apologies
+        invite_guest take_item settle_item finish_item set_progress record_apologies ask_for_write_up
     """,
     "Notes, tasks and copies": """
         keep_draft save_drafts save_notes amend_notes answer_correction send_minutes copy_minutes witness_record

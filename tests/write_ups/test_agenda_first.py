@@ -128,7 +128,7 @@ async def test_an_interest_in_a_sub_item_leaves_the_rest_of_the_item_alone(tmp_p
         await screen.fill_in("console.add-item", title="Drains", after="Roads")
         assert list_rows(screen)[2:] == [
             *("3. Budget", "4. Roads", "4.1 Mill Lane", "4.2 Top Field", "9. Drains", "5. Parks", "6. Lighting"),
-            *("7. Any other business", "8. Staffing", "8.1 Overtime"),
+            *("7. Staffing", "7.1 Overtime", "8. Any other business"),
         ]
         await screen.tap_row("Mill Lane", "Record interest")
         await screen.submit(member=CAT, kind="Personal", nature="Lives next door", ruling="Left the room")

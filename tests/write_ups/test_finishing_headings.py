@@ -23,7 +23,7 @@ async def read_current(council):
 
 
 @pytest.mark.parametrize(
-    ("answer", "state", "following"), [({}, "done", "Roads"), ({"parts": "leave"}, "accepted", "Scouts")]
+    ("answer", "state", "following"), [({}, "done", "Choir"), ({"parts": "leave"}, "accepted", "Scouts")]
 )
 async def test_a_live_meeting_finishes_the_parts_that_the_screen_lists(tmp_path, answer, state, following):
     async with open_write_up(tmp_path, AGENDA, delay=LIVE, part_two={"Choir": "Personal"}) as (council, screen):
@@ -31,7 +31,7 @@ async def test_a_live_meeting_finishes_the_parts_that_the_screen_lists(tmp_path,
         await screen.submit(interests="none")
         await screen.choose("next", "note")
         assert "3.1 Scouts" in screen.text
-        assert "Choir" not in screen.text
+        assert "Choir" not in screen.text.rpartition("Next")[0]
         await screen.submit(**answer)
         assert await list_states(council, "Grants", "Scouts", "Choir") == ["done", state, "accepted"]
         assert await read_current(council) == following
@@ -221,3 +221,28 @@ async def test_the_declarations_list_an_interest_in_a_heading_once(tmp_path):
         await start(screen)
         await record_withdrawal(screen, "Grants")
         assert screen.text.count("must withdraw") == 1
+
+
+@pytest.mark.parametrize("is_decided", [False, True])
+async def test_closing_says_that_a_bullet_will_move_only_if_no_answer_can_change_that(tmp_path, is_decided):
+    agenda = ("3. Grants", "- Scouts", "4. Roads", "- Potholes", "5. Parks", "- Swings")
+    async with open_write_up(tmp_path, agenda, delay=LIVE) as (council, screen):
+        await start(screen)
+        await screen.submit(interests="none")
+        if is_decided:
+            await screen.submit(next="agreed", text="That they be supported")
+        await screen.press("meeting.close")
+        assert "Moving to the next meeting" not in screen.text
+        await screen.submit(untouched="Dealt with", **({} if is_decided else {"taken": "done"}))
+        following = (await read_record(council)).agendas[0]
+        assert not any(bullet in following for bullet in ("Scouts", "Potholes", "Swings"))
+
+
+async def test_a_meeting_that_ran_out_of_time_dealt_with_only_the_earlier_untouched_items(tmp_path):
+    async with open_write_up(tmp_path, ("3. Chair’s report", "4. Roads", "5. Parks")) as (council, screen):
+        await start(screen)
+        await screen.add_decision("Roads", "That the lane be swept.")
+        await screen.submit()
+        assert "Not reached from 5. Parks" in str(screen.field("untouched"))
+        await screen.submit(untouched="Only the earlier ones")
+        assert await list_states(council, "Chair’s report", "Roads", "Parks") == ["done", "done", "accepted"]

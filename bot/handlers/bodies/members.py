@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from functools import partial
 
 from bot.handlers.core.answers import check_first, render_refusal_page
@@ -181,8 +181,10 @@ def _describe_change(result: Appointed | AppointmentEnded, words: Words) -> str:
 
 def _describe_start(result: Appointed | AppointmentEnded, words: Words) -> str:
     key = "appointed" if isinstance(result, Appointed) else "appointment-ended"
-    day = words.due(date.fromisoformat(result.since))
-    return words.say(f"{key}-{'now' if result.now else 'later'}", who=person(result.person), day=day)
+    day = date.fromisoformat(result.since)
+    if isinstance(result, AppointmentEnded):
+        day -= timedelta(days=1)  # `since` is their first day without the role.
+    return words.say(f"{key}-{'now' if result.now else 'later'}", who=person(result.person), day=words.due(day))
 
 
 async def ask_to_check(context: HandlerContext, interaction: Interaction) -> Answer:

@@ -14,6 +14,7 @@ from bot.services.restore.acceptance import (
     accept_loss,
     confirm_restored,
     name_bar_field,
+    name_kept_field,
     read_questions,
     restart_vote,
 )
@@ -53,7 +54,9 @@ async def submit(context: HandlerContext, interaction: Interaction) -> Answer:
         errors = {name_bar_field(business, BARS[0]): words.say("accept-no-one") for business in empty}
         return {"response_action": "errors", "errors": errors}
     lists = {name: entered.get(name, ()) for name in ("hidden", "withdrawn", "changed")}
-    answers = LossAnswers(bars=bars, reason=interaction.entered("reason"), **lists)
+    people = asked.kept_out.names if asked else ()
+    kept = tuple((business, person) for person in people for business in entered.get(name_kept_field(person), ()))
+    answers = LossAnswers(bars=bars, kept=kept, reason=interaction.entered("reason"), **lists)
     result = await context.run(accept_loss, AcceptLoss(act=interaction.act, body=interaction.value, answers=answers))
     return await respond_to_form(context, interaction, result, "accept-done")
 

@@ -40,7 +40,7 @@ from bot.services.briefs.setup import (
     remarks_on,
 )
 from bot.services.checks.fields import FieldErrors
-from bot.services.imports.rosters import NOBODY, Part
+from bot.services.imports.rosters import NOBODY, TITLE, Part
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, discard_draft, submit_draft
 from bot.services.setup.drafts import (
     ASKED,
@@ -519,6 +519,15 @@ async def submit_people_list(context: HandlerContext, interaction: Interaction) 
     return await after(context, interaction, result, "officers")
 
 
+async def ask_for_title(context: HandlerContext, interaction: Interaction) -> Answer:
+    """Add a field for one person's office or title to the preview of a list, and keep the answers so far."""
+    answers = {name: value for name, value in interaction.all_entered.items() if value}
+    answers[f"{TITLE}.{interaction.value}"] = ""
+    if (view := await list_view(context, interaction, interaction.view["private_metadata"], answers)) is not None:
+        await context.update_modal(interaction, view)
+    return None
+
+
 def _map_picked(interaction: Interaction) -> dict[str, str]:
     """Return the person in each field that is one of Slack's pickers."""
     blocks = (block for block in interaction.view["blocks"] if block.get("element", {}).get("type") == "users_select")
@@ -687,6 +696,7 @@ ACTIONS = {
     "setup.to.blanks": back,
     "setup.to.people": back,
     "setup.to.voters": back,
+    "setup.retitle": ask_for_title,
     "setup.to.officers": back,
     "setup.to.days": back,
     "setup.to.rules": back,

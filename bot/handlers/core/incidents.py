@@ -3,15 +3,17 @@
 import secrets
 from collections.abc import Awaitable, Coroutine
 from contextlib import suppress
+from json import JSONDecodeError
 from typing import Any
 
 import aiohttp
 import structlog
+from slack_bolt.async_app import AsyncBoltContext
 from slack_bolt.response import BoltResponse
 from slack_sdk.errors import SlackApiError, SlackClientError
 
 from bot.handlers.core.context import Answer, HandlerContext, SlowFormError, get_error_code
-from bot.handlers.core.interactions import Interaction
+from bot.handlers.core.interactions import PARSE_ERRORS, Interaction
 from bot.services.checks.fields import LocalTimeQuery, read_local_time
 from bot.text import Words, words
 from bot.views.components.blocks import note
@@ -131,7 +133,10 @@ def reject_malformed(error: Exception) -> BoltResponse:
     return BoltResponse(status=401)
 
 
-async def log_unhandled_error(error: Exception) -> None:
-    """Bolt's error handler: log a fault that happened outside a handler. `NotRecordedError` is already logged."""
-    if not isinstance(error, NotRecordedError):
+async def handle_error(error: Exception, context: AsyncBoltContext) -> BoltResponse | None:
+    """Bolt's error handler: refuse a payload that it could not parse, and log any other fault outside a handler."""
+    if "interaction" not in context and isinstance(error, (*PARSE_ERRORS, JSONDecodeError, RecursionError)):
+        return reject_malformed(error)
+    if not isinstance(error, NotRecordedError):  # That is already logged.
         log.error("incident", incident=secrets.token_hex(4), act="unread", exc_info=error)
+    return None

@@ -13,7 +13,7 @@ from typing import Any
 
 from bot.rules.parsing.commands import command_typed, find_cancelling_command
 from bot.text import Words
-from bot.views.components.blocks import BLOCKS_IN_MODAL, LABEL, MENU, get_options, group_options, plain
+from bot.views.components.blocks import BLOCKS_IN_MODAL, LABEL, MENU, get_options, plain, select
 from bot.views.components.fields import find_person_field, is_outside_list, render_list_buttons
 from bot.views.components.form import get_field_name, join_boxes, read_boxes
 from bot.views.components.help import split_words
@@ -28,7 +28,7 @@ SECOND, REQUIRED = "+outside", "+required"
 """The suffixes of a second list's block ID. Both lists are optional in Slack, so the ID says if one is needed."""
 ONLY = "+only"
 """The suffix of a second list that is shown in place of its picker."""
-_LIST_TYPES = {"users_select": "static_select", "multi_users_select": "multi_static_select"}
+_PICKERS = ("users_select", "multi_users_select")
 
 Payload = Mapping[str, Any]
 PARSE_ERRORS = (KeyError, IndexError, TypeError, AttributeError, StopIteration)
@@ -72,7 +72,7 @@ _BY_TYPE = {
         "dispatch_action_config",
     },
     "radio_buttons": {*_CHOICE, "options", "initial_option"},
-    "static_select": {*_MENU, "options", "option_groups", "initial_option"},
+    "static_select": {*_MENU, "options", "option_groups", "initial_option", "show_search_input"},
     "timepicker": {*_MENU, "initial_time", "timezone"},
     "users_select": {*_MENU, "initial_user"},
     # Text
@@ -158,7 +158,7 @@ def list_pickers(view: View) -> list[Block]:
     blocks = view.get("blocks") or ()
     if any(SECOND in block.get("block_id", "") for block in blocks):
         return []
-    return [block for block in blocks if block.get("element", {}).get("type") in _LIST_TYPES]
+    return [block for block in blocks if block.get("element", {}).get("type") in _PICKERS]
 
 
 def find_deputy_committee(view: View) -> str:
@@ -213,7 +213,7 @@ def _restore_picker(block: Block) -> Block:
 def _split_picker(picker: Block, people: Mapping[str, str], label: str) -> list[Block]:
     options = [{"text": plain(name, LABEL), "value": ident} for ident, name in people.items()]
     element, preset = picker["element"], list_preset(picker)
-    second = {"type": _LIST_TYPES[element["type"]], "action_id": element["action_id"], **group_options(options)}
+    second = select(element["action_id"], options, is_multiple=element["type"] == "multi_users_select")
     if chosen := [option for option in options if option["value"] in preset]:
         second |= {"initial_option": chosen[0]} if element["type"] == "users_select" else {"initial_options": chosen}
     block_id = picker["block_id"] + SECOND + ("" if picker.get("optional") else REQUIRED)

@@ -45,7 +45,13 @@ from bot.services.documents.minutes import store_minutes
 from bot.services.documents.own_minutes import use_own_minutes
 from bot.services.meetings.agenda_editing import is_with_others
 from bot.services.meetings.motions import AGREED, VOTE, PutDecision, put_decision
-from bot.services.meetings.running import CloseMeeting, ItemSettled, close_meeting
+from bot.services.meetings.running import (
+    CloseMeeting,
+    ItemSettled,
+    ask_for_write_up,
+    close_meeting,
+    is_write_up_awaited,
+)
 from bot.services.minutes.actions import (
     Redrafter,
     add_action,
@@ -423,6 +429,15 @@ def append_meeting_name(found: MeetingBrief, done: str, said: Words) -> str:
         return done
     facts = {"body": own(found.body.name, 100), "moment": when(found, said)}
     return said.say("pair", first=done, second=said.say("meeting-meant", **facts))
+
+
+async def refuse_early_closing(context: HandlerContext, interaction: Interaction) -> Block | None:
+    """Return a page to show in place of the closing form, if someone else must first write up an item."""
+    query = MeetingQuery(act=replace(interaction.act, on_page=True), meeting=interaction.value)
+    if not await context.read(is_write_up_awaited, query):
+        return None
+    result = await context.run(ask_for_write_up, query)
+    return dict(await _render_refusal(context, interaction, result.finding)) if isinstance(result, Refusal) else None
 
 
 async def submit_closing(

@@ -35,6 +35,11 @@ class NotHandedOverError(Exception):
     """The file could not be downloaded from Slack, or the download timed out."""
 
 
+def can_upload_files(context: HandlerContext, interaction: Interaction) -> bool:
+    """Return whether a form can have a file field. It needs Slack, and the scope to read files."""
+    return context.reads_files and not interaction.act.browser
+
+
 def get_uploaded_file(interaction: Interaction) -> Mapping[str, Any] | None:
     """Return Slack's file object for the first file in a form's field, or None if the field is empty."""
     return next(iter(list_uploaded_files(interaction, "file")), None)

@@ -19,6 +19,7 @@ from bot.handlers.core.answers import (
 from bot.handlers.core.commands import make_decision_command
 from bot.handlers.core.context import Answer, HandlerContext, can_push
 from bot.handlers.core.interactions import Interaction
+from bot.handlers.core.kept_out import offer_kept_out, read_kept_from, read_kept_out_change
 from bot.handlers.core.meeting_answers import open_meeting_modal
 from bot.handlers.core.uploaded_files import list_uploaded_files
 from bot.handlers.decisions.proposals import Files, list_dropped, read_paper_options, submit_with_files
@@ -28,7 +29,14 @@ from bot.services.briefs.available_actions import list_openings, read_routes
 from bot.services.briefs.register import BriefQuery, FollowedBrief, brief, read_followed
 from bot.services.checks.fields import FieldErrors, pick_details
 from bot.services.decisions.chairs_action import ActionHeld
-from bot.services.decisions.confidentiality import Disclose, disclose
+from bot.services.decisions.confidentiality import (
+    ChangeKeptOut,
+    Disclose,
+    MarkDecision,
+    change_kept_out,
+    disclose,
+    mark_decision,
+)
 from bot.services.decisions.costs import fit_type_to_cost, infer_type
 from bot.services.decisions.editing import (
     ChangeQuery,
@@ -54,6 +62,9 @@ from bot.services.decisions.opening import (
 )
 from bot.services.decisions.opening_options import BodiesQuery, bodies_to_open_in
 from bot.services.meetings.calling import CallingQuery, call_drafted_meeting, calling, get_drafted_values
+from bot.services.participants.kept_out import (
+    KEPT_FROM,
+)
 from bot.services.petitions.meeting_requests import (
     AskForMeeting,
     DeclineRequest,
@@ -61,6 +72,7 @@ from bot.services.petitions.meeting_requests import (
     ask_chair_for_meeting,
     decline_request,
     find_request,
+    find_request_to_decline,
     withdraw_request,
 )
 from bot.services.results.earlier_matters import RESCINDS
@@ -74,6 +86,7 @@ from bot.views.decisions.funding import is_budget_preset
 from bot.views.decisions.opening import CHOOSER, FILE, HOURS, URGENT_SUFFIX, URGENT_VOTE, read_hours, render_chooser
 from bot.views.decisions.same_matter import PRESET, RELATION, SEPARATE, keep_questions, to_rescind
 from bot.views.meetings import forms as meeting_forms
+from bot.views.meetings.confidentiality import describe_marking
 from bot.views.meetings.forms import add_item
 from bot.views.votes import chairs_action, editing, forms, proposals
 from bot.views.votes.editing import confirm_withdrawal
@@ -200,7 +213,7 @@ async def send_request(context: HandlerContext, interaction: Interaction) -> Ans
 
 async def open_decline_form(context: HandlerContext, interaction: Interaction) -> Answer:
     request, words = (
-        await context.read(find_request, RequestQuery(act=interaction.act, proposal=interaction.value)),
+        await context.read(find_request_to_decline, RequestQuery(act=interaction.act, proposal=interaction.value)),
         await context.words(interaction),
     )
     if isinstance(request, Finding):
@@ -282,6 +295,7 @@ def _parse_form(interaction: Interaction) -> OpenDecision:
         **pick_details(interaction.all_entered),
         dropped=list_dropped(interaction),
         confidential=interaction.entered("confidential"),
+        kept_from=read_kept_from(interaction),
         is_reason_preset=bool(preset),
         money=interaction.entered("money"),
         after="" if interaction.view.get("callback_id") in _CORRECTIONS else earlier,
@@ -410,7 +424,7 @@ async def _switch_wording(context: HandlerContext, interaction: Interaction) -> 
     kept = {
         name: value
         for name, value in interaction.all_entered.items()
-        if name in (HOURS, "date", "time", "confidential")
+        if name in (HOURS, "date", "time", "confidential", KEPT_FROM)
     }
     kept |= {FILE: "yes"} if list_uploaded_files(interaction) else {}
     _, earlier, _, preset = _read_metadata(interaction)
@@ -623,6 +637,35 @@ async def withdraw(context: HandlerContext, interaction: Interaction) -> Answer:
     )
 
 
+async def ask_why_confidential(context: HandlerContext, interaction: Interaction) -> Answer:
+    choices = await offer_kept_out(context, interaction, interaction.value)
+    await open_decision_modal(context, interaction, partial(forms.mark_confidential, choices))
+    return None
+
+
+async def mark_confidential(context: HandlerContext, interaction: Interaction) -> Answer:
+    command = MarkDecision(
+        act=interaction.act,
+        decision=interaction.value,
+        reason=interaction.entered("reason"),
+        kept_out=read_kept_out_change(interaction),
+    )
+    result = await context.run(mark_decision, command)
+    key, facts = describe_marking(result, await context.words(interaction))
+    return await respond_to_form(context, interaction, result, key, **facts)
+
+
+async def ask_who_is_kept_out(context: HandlerContext, interaction: Interaction) -> Answer:
+    choices = await offer_kept_out(context, interaction, interaction.value)
+    await open_decision_modal(context, interaction, partial(forms.change_kept_out, choices))
+    return None
+
+
+async def save_who_is_kept_out(context: HandlerContext, interaction: Interaction) -> Answer:
+    command = ChangeKeptOut(act=interaction.act, decision=interaction.value, kept_out=read_kept_out_change(interaction))
+    return await respond_to_form(context, interaction, await context.run(change_kept_out, command), "kept-from-done")
+
+
 async def open_up(context: HandlerContext, interaction: Interaction) -> Answer:
     """End a decision's confidentiality, once the person has confirmed it."""
     result = await context.run(disclose, Disclose(act=interaction.act, decision=interaction.value))
@@ -651,7 +694,8 @@ async def move_to_rescind(context: HandlerContext, interaction: Interaction) -> 
     elif about.next_meeting is None:
         await context.open_modal(interaction, pages.page(words, "refusal", [words.say("rescind-no-meeting")]))
     else:
-        render = partial(add_item, entered=to_rescind(about, words), rescinds=about.decision.id)
+        kept_out = await offer_kept_out(context, interaction, about.body.id)
+        render = partial(add_item, kept_out=kept_out, entered=to_rescind(about, words), rescinds=about.decision.id)
         await open_meeting_modal(context, replace(interaction, value=about.next_meeting.id), render, "agenda-item")
     return None
 
@@ -670,6 +714,8 @@ ACTIONS = {
     "decision.again": again,
     "decision.withdraw": ask_withdrawal,
     "decision.correct": put_right,
+    "decision.confidential": ask_why_confidential,
+    "decision.kept-from": ask_who_is_kept_out,
     "decision.disclose": make_modal_handler(forms.disclose),
     "decision.correct-action": correct_action,
     "matter.same": answer_about_matter,
@@ -692,6 +738,8 @@ VIEWS = {
     "decision.correct": correct,
     "decision.withdraw": withdraw,
     "decision.restart": correct,
+    "decision.confidential": mark_confidential,
+    "decision.kept-from": save_who_is_kept_out,
     "decision.disclose": open_up,
     "decision.take-action": take,
 }

@@ -24,6 +24,7 @@ from bot.handlers.core.meeting_answers import (
 from bot.handlers.core.people import fetch_person_if_unknown
 from bot.rules.facts.findings import Refusal
 from bot.services.bodies.profiles import PersonQuery, is_known
+from bot.services.documents.minutes import read_contents
 from bot.services.minutes.action_log import ActionsQuery, find_kept_action, is_draft_left_alone, read_action_log
 from bot.services.minutes.actions import (
     ActionAdded,
@@ -44,10 +45,13 @@ from bot.views.components.blocks import Block
 from bot.views.minutes import actions
 from bot.views.minutes.actions import LOG_CALLBACK as LOG
 from bot.views.minutes.actions import Position, render_log
+from bot.views.minutes.own_minutes import UPLOAD_FORM, render_upload_form
 from storage.facts import EVERYONE
 
 _ON_TOP = "^"
-"""Starts the way back if the log is still open beneath the form. Otherwise the form has replaced it."""
+"""Starts the way back if that screen is still open beneath the form. Otherwise the form has replaced it."""
+_TO_UPLOAD = "upload:"
+"""Starts a way back to the form that uploads minutes. The ID of any correction that it answers follows."""
 
 
 async def show_log(context: HandlerContext, interaction: Interaction) -> Answer:
@@ -90,6 +94,8 @@ async def ask_to_add(context: HandlerContext, interaction: Interaction) -> Answe
     """Open the form for a new action. The button's value is the meeting's ID, and perhaps an item's."""
     meeting, _, item = interaction.value.partition(" ")
     back = _describe_way_back(interaction)
+    if interaction.view.get("callback_id") == UPLOAD_FORM:
+        back = f"{_ON_TOP if can_push(interaction) else ''}{_TO_UPLOAD}{_get_metadata(interaction).partition(' ')[2]}"
     await open_meeting_modal(
         context,
         replace(interaction, value=meeting),
@@ -278,14 +284,14 @@ def _describe_outcome(result: object, key: str, words: Words) -> str:
 
 
 async def _respond(context: HandlerContext, interaction: Interaction, result: object, key: str, meeting: str) -> Answer:
-    """Answer a form, and lead back to the log if it was opened from there."""
+    """Answer a form, and lead back to the log or the upload of minutes if it was opened from there."""
     back = interaction.value.partition(" ")[2]
     if not isinstance(result, ActionAdded | ActionsChanged):
         return await respond_to_meeting_form(context, interaction, result, key, meeting)
     notice = _describe_outcome(result, key, await context.words(interaction))
     if not back:
         return await respond_to_meeting_form(context, interaction, result, "action-outcome", meeting, outcome=notice)
-    view = await render_action_log(context, interaction, Position.parse(back.removeprefix(_ON_TOP)), notice)
+    view = await _render_way_back(context, interaction, back.removeprefix(_ON_TOP), meeting, notice)
     if back.startswith(_ON_TOP) and (log := interaction.view.get("previous_view_id")):
         with suppress(SlackApiError, TimeoutError):
             await context.call_with_deadline(
@@ -295,6 +301,17 @@ async def _respond(context: HandlerContext, interaction: Interaction, result: ob
     if below := get_meeting_below(interaction):
         await refresh_parent_modal(context, interaction, "", below)
     return {"response_action": "update", "view": view}
+
+
+async def _render_way_back(
+    context: HandlerContext, interaction: Interaction, back: str, meeting: str, notice: str
+) -> Block:
+    if not back.startswith(_TO_UPLOAD):
+        return await render_action_log(context, interaction, Position.parse(back), notice)
+    words = await context.words(interaction)
+    query = MeetingQuery(act=interaction.act, meeting=meeting, reader=interaction.act.person)
+    loaded = await context.read(read_contents, query)
+    return render_upload_form(*loaded, words, back.removeprefix(_TO_UPLOAD)) if loaded else pages.not_found(words)
 
 
 ACTIONS = {

@@ -9,6 +9,7 @@ from slack_sdk.errors import SlackApiError
 from bot.handlers.core.answers import ask_about_matters, read_matter_answers, rehearse, render_refusal_page
 from bot.handlers.core.context import Answer, Handler, HandlerContext
 from bot.handlers.core.interactions import Interaction
+from bot.handlers.core.kept_out import offer_kept_out, read_kept_from, read_kept_out_change
 from bot.handlers.core.meeting_answers import (
     make_meeting_handler,
     notify_if_unseen,
@@ -31,7 +32,8 @@ from bot.services.checks.fields import REASON_LIMIT, FieldErrors, check_words, c
 from bot.services.console.agenda_preview import AgendaCheckBrief, describe_check
 from bot.services.meetings import agenda_editing as editing
 from bot.services.meetings.agenda_check import (
-    PART_TWO_REASON,
+    DECISIONS,
+    PUBLIC_TITLE,
     ROLE_PREFIX,
     ROLES,
     ROW_PREFIX,
@@ -65,11 +67,14 @@ def read_line_answers(interaction: Interaction) -> LineAnswers:
     carried = blocks[PAGES]["elements"][0]["value"].partition(" ")[2] if PAGES in blocks else ""
     shown = {name.removeprefix(ROW_PREFIX): interaction.entered(name) for name in blocks if name.startswith(ROW_PREFIX)}
     roles = {ROLE_PREFIX + line: role for role in ROLES for line in interaction.entered(role).split(",") if line}
+    shown |= {DECISIONS: interaction.entered(DECISIONS)} if DECISIONS in blocks else {}
+    titles = (name for name in blocks if name.startswith(PUBLIC_TITLE))
     return LineAnswers(
         version=version,
         chosen={**LineAnswers.decode(carried).chosen, **shown, **roles},
         part_two=tuple(filter(None, interaction.entered(PART_TWO).split(","))),
-        part_two_reason=interaction.entered(PART_TWO_REASON),
+        public_titles={name.removeprefix(PUBLIC_TITLE): interaction.entered(name) for name in titles},
+        kept_from=read_kept_from(interaction),
     )
 
 
@@ -195,6 +200,14 @@ def _make_form_opener(render: Callable[[MeetingBrief, ItemBrief, Words], Block])
     return handle
 
 
+def _make_kept_out_opener(render: Callable[..., Block]) -> Handler:
+    async def handle(context: HandlerContext, interaction: Interaction) -> Answer:
+        kept_out = await offer_kept_out(context, interaction, interaction.value)
+        return await _make_form_opener(partial(render, kept_out=kept_out))(context, interaction)
+
+    return handle
+
+
 async def _respond(
     context: HandlerContext, interaction: Interaction, result: object, key: str, meeting: str = "", **facts: str
 ) -> Answer:
@@ -292,6 +305,7 @@ async def edit_item(context: HandlerContext, interaction: Interaction) -> Answer
         presenter=changes.get("presenter"),
         minutes=changes.get("minutes"),
         papers=changes.get("papers"),
+        kept_out=read_kept_out_change(interaction, is_refilled=bool(read_matter_answers(interaction))),
         same_matter=read_matter_answers(interaction),
     )
     result = await context.run(editing.edit_item, command)
@@ -319,8 +333,9 @@ async def show_extent(context: HandlerContext, interaction: Interaction) -> Answ
     """Redraw "Move to Part II" with the lines that it would now cover."""
     meeting_item = await context.read(meeting_of_item, ItemQuery(act=interaction.act, about=interaction.value))
     if meeting_item and not await refuse_if_forbidden(context, interaction, meeting_item[0], editing.EDIT):
+        kept_out = await offer_kept_out(context, interaction, interaction.value)
         view = agenda_editing.move_to_part_two(
-            *meeting_item, await context.words(interaction), interaction.entered("down_to")
+            *meeting_item, await context.words(interaction), kept_out, interaction.entered("down_to")
         )
         await context.update_modal(interaction, view)
     return None
@@ -333,7 +348,11 @@ async def change_part(context: HandlerContext, interaction: Interaction) -> Answ
     if error is not None:
         return await _respond(context, interaction, FieldErrors(errors={"reason": error}), "agenda-item-saved")
     command = KeepConfidential(
-        act=interaction.act, item=interaction.value, reason=reason, down_to=interaction.entered("down_to")
+        act=interaction.act,
+        item=interaction.value,
+        reason=reason,
+        down_to=interaction.entered("down_to"),
+        kept_out=read_kept_out_change(interaction),
     )
     result = await context.run(keep_confidential, command)
     key, facts = describe_marking(result, await context.words(interaction))
@@ -448,14 +467,15 @@ ACTIONS = {
     "agenda.heading": make_meeting_handler(agenda_editing.edit_heading, editing.EDIT),
     "agenda.earlier-items": turn_page,
     "agenda.later-items": turn_page,
-    "agenda.edit-item": _make_form_opener(agenda_editing.edit_item),
-    "agenda.part-two": _make_form_opener(agenda_editing.move_to_part_two),
+    "agenda.edit-item": _make_kept_out_opener(agenda_editing.edit_item),
+    "agenda.part-two": _make_kept_out_opener(agenda_editing.move_to_part_two),
     "agenda.down-to": show_extent,
     "agenda.part-one": _make_form_opener(agenda_editing.move_to_part_one),
     "agenda.remove": ask_to_remove,
     "agenda.move-up": move,
     "agenda.move-down": move,
     "agenda.send": send,
+    "agenda.papers-out": send,
     "agenda.bring": bring,
     "meeting.invite": ask,
     "meeting.take-back": withdraw,

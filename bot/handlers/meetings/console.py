@@ -17,6 +17,7 @@ from bot.handlers.core.context import (
 )
 from bot.handlers.core.guards import answer_out_of_date
 from bot.handlers.core.interactions import Interaction, Payload
+from bot.handlers.core.kept_out import make_kept_out_handler, read_kept_from
 from bot.handlers.core.meeting_answers import (
     Draw,
     ask_which_meeting,
@@ -30,6 +31,7 @@ from bot.handlers.core.meeting_answers import (
     read_meeting_brief,
     redraw_console,
     refresh_parent_modal,
+    refuse_early_closing,
     render_current,
     respond_to_meeting_form,
     submit_closing,
@@ -85,6 +87,7 @@ from bot.services.console.notes import (
     save_drafts,
     save_notes,
 )
+from bot.services.console.ratifying_several import RatifySeveral, SeveralRatified, ratify_several
 from bot.services.console.screen import read_closing, read_console
 from bot.services.console.steps import Stage
 from bot.services.corrections.drafts import ChangeRecordedInterest, CorrectionsSaved, Drafted, change_recorded_interest
@@ -181,6 +184,33 @@ async def undefer(context: HandlerContext, interaction: Interaction) -> Answer:
     return None
 
 
+async def ask_to_ratify_several(context: HandlerContext, interaction: Interaction) -> Answer:
+    console = await context.read(read_console, MeetingQuery(act=interaction.act, meeting=interaction.value))
+    if console is None or not console.ratifiable:
+        await redraw_console(context, interaction, refuse_unknown("step-changed"))
+    else:
+        await context.open_modal(interaction, forms.render_ratifying_several(console, await context.words(interaction)))
+    return None
+
+
+async def save_ratifications(context: HandlerContext, interaction: Interaction) -> Answer:
+    """Record the ticked ratifications. If one needs more, lead to its own step."""
+    items = tuple(item for ticked in interaction.all_entered.values() for item in ticked.split(",") if item)
+    result = await context.run(
+        ratify_several, RatifySeveral(act=interaction.act, meeting=interaction.value, items=items)
+    )
+    if not isinstance(result, SeveralRatified):
+        return await respond_to_meeting_form(context, interaction, result, "")
+    words = await context.words(interaction)
+    lines = [words.say("ratify-several-done", count=result.count)] if result.count else []
+    lines += [words.say("ratify-several-done.unconfirmed")] if result.is_unconfirmed else []
+    lines += [] if result.is_complete else [words.say("ratify-several-done.stopped")]
+    position = get_position_below(interaction)
+    if position.mode is not Mode.STEPS:
+        position = Position(Mode.AGENDA if result.is_complete else Mode.ITEM, result.item)
+    return await confirm_meeting_form(context, interaction, " ".join(lines), interaction.value, position)
+
+
 async def _open_form_for_row(context: HandlerContext, interaction: Interaction, draw: Draw, permission: str) -> None:
     """Open a form of "Run meeting" as if the row's item were the current one."""
 
@@ -241,6 +271,7 @@ async def add_item(context: HandlerContext, interaction: Interaction) -> Answer:
         title=interaction.entered("title"),
         is_sub_item=is_sub_item,
         confidential=interaction.entered("confidential"),
+        kept_from=read_kept_from(interaction),
     )
     result = await context.run(add_missing_item, command)
     return await respond_to_meeting_form(
@@ -255,6 +286,8 @@ async def _render_closing(context: HandlerContext, interaction: Interaction) -> 
 
 async def ask_to_close(context: HandlerContext, interaction: Interaction) -> Answer:
     """Answer the agenda's submit button with the closing form, unless the meeting has since moved on."""
+    if (refusal := await refuse_early_closing(context, interaction)) is not None:
+        return {"response_action": "push", "view": refusal}
     if (view := await _render_closing(context, interaction)) is None:
         return {"response_action": "update", "view": await render_current(context, interaction)}
     return {"response_action": "push", "view": mark_origin(interaction, view)}
@@ -771,9 +804,10 @@ ACTIONS = {
     "console.action": ask_action,
     "console.interest": ask_interest,
     "console.notes": make_meeting_handler(notes, "item"),
-    "console.add-item": make_meeting_handler(render_missing_item, "item"),
+    "console.add-item": make_kept_out_handler(render_missing_item, "item"),
     "console.sub-item": ask_sub_item,
     "console.undefer": undefer,
+    "console.ratify-several": ask_to_ratify_several,
     "console.minutes": ask_minutes_date,
     "meeting.run": open_console,
     "console.changed": redraw,
@@ -805,6 +839,7 @@ VIEWS = {
     "console.add-item": add_item,
     "console.sub-item": add_item,
     "console.minutes": save_minutes_date,
+    "console.ratify-several": save_ratifications,
     "console.close": close,
     "meeting.run": submit,
     "console.agenda": go_to_item,

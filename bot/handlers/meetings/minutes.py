@@ -17,20 +17,27 @@ from bot.handlers.core.meeting_answers import (
     ask_which_meeting,
     make_meeting_handler,
     open_meeting_modal,
+    read_meeting_brief,
     refuse_if_forbidden,
     render_current,
     respond_to_meeting_form,
     show_result_page,
     use_own_and_store,
 )
-from bot.handlers.core.uploaded_files import WAIT_SECONDS, answer_in_time, get_uploaded_file, read_paper
+from bot.handlers.core.uploaded_files import (
+    WAIT_SECONDS,
+    answer_in_time,
+    can_upload_files,
+    get_uploaded_file,
+    read_paper,
+)
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.papers import CheckedFile
 from bot.services.briefs.documents import Document, DocumentQuery, build_copy_query, document
 from bot.services.briefs.meeting import MeetingBrief
 from bot.services.briefs.meeting_lists import MeetingsQuery, list_minutes_to_copy, named_meeting
 from bot.services.checks.fields import FieldErrors
-from bot.services.documents.downloads import AskFile, ask_file
+from bot.services.documents.downloads import AskFile, OwnMinutes, ask_file
 from bot.services.documents.minutes import Contents, read_contents
 from bot.services.documents.own_minutes import (
     ENDINGS,
@@ -53,7 +60,7 @@ from bot.services.minutes.corrections import (
 )
 from bot.services.minutes.minutes import APPROVED_ALREADY, RecordWitnessed, WitnessRecord, witness_record
 from bot.services.participants.meeting_facts import MeetingQuery
-from bot.text import Words
+from bot.text import Words, person
 from bot.text import words as get_words
 from bot.views.components import pages
 from bot.views.components.blocks import Block, section
@@ -116,6 +123,10 @@ async def ask_correction(context: HandlerContext, interaction: Interaction) -> A
     result = await context.run(
         correct, Correct(act=interaction.act, meeting=interaction.value, words=interaction.entered("words"))
     )
+    if officer := getattr(result, "officer", ""):
+        return await respond_to_meeting_form(
+            context, interaction, result, "correction-done.officer", who=person(officer)
+        )
     return await respond_to_meeting_form(context, interaction, result, "correction-done")
 
 
@@ -218,10 +229,6 @@ async def witness(context: HandlerContext, interaction: Interaction) -> Answer:
     return None
 
 
-def _can_upload(context: HandlerContext, interaction: Interaction) -> bool:
-    return context.reads_files and not interaction.act.browser
-
-
 def _get_meeting(interaction: Interaction) -> str:
     return interaction.value.partition(" ")[0]
 
@@ -252,7 +259,7 @@ async def open_upload(context: HandlerContext, interaction: Interaction) -> Answ
     words = await context.words(interaction)
     if loaded[0].sitting.has_approved_minutes:
         view = answers.page(APPROVED_ALREADY, loaded[0], words)
-    elif _can_upload(context, interaction):
+    elif can_upload_files(context, interaction):
         view = own_minutes.render_upload_form(*loaded, words, interaction.value.partition(" ")[2])
     else:
         view = own_minutes.render_no_uploads(words)
@@ -359,14 +366,32 @@ async def confirm_keeping(context: HandlerContext, interaction: Interaction) -> 
     return await _respond(context, interaction, result, "minutes-file-kept", own_minutes.render_keep_form)
 
 
+async def build_minutes_request(context: HandlerContext, interaction: Interaction, meeting: str) -> AskFile:
+    """Ask for the secretary's own file. One that is suspended is confidential, as Part II is."""
+    brief = await read_meeting_brief(context, interaction, meeting)
+    is_suspended = brief is not None and brief.file is not None and brief.file.is_suspended
+    query = DocumentQuery(act=interaction.act, document=Document.MINUTES, about=meeting, part_two=is_suspended)
+    return AskFile(act=interaction.act, query=query, forms=("pdf",), minutes=OwnMinutes.FILE)
+
+
 async def download(context: HandlerContext, interaction: Interaction) -> Answer:
-    """Request the file and Quorate's note. They arrive together, as a message."""
-    loaded = await _read(context, interaction)
-    is_suspended = loaded is not None and loaded[0].file is not None and loaded[0].file.is_suspended
-    query = DocumentQuery(
-        act=interaction.act, document=Document.MINUTES, about=interaction.value, part_two=is_suspended
-    )
-    result = await context.run(ask_file, AskFile(act=interaction.act, query=query, forms=("pdf",), needs_original=True))
+    return await _request(context, interaction, await build_minutes_request(context, interaction, interaction.value))
+
+
+async def download_note(context: HandlerContext, interaction: Interaction) -> Answer:
+    query = DocumentQuery(act=interaction.act, document=Document.MINUTES, about=interaction.value)
+    command = AskFile(act=interaction.act, query=query, forms=("pdf",), minutes=OwnMinutes.NOTE)
+    return await _request(context, interaction, command)
+
+
+async def download_for_editing(context: HandlerContext, interaction: Interaction) -> Answer:
+    query = DocumentQuery(act=interaction.act, document=Document.MINUTES, about=interaction.value, is_for_editing=True)
+    return await _request(context, interaction, AskFile(act=interaction.act, query=query, forms=("word",)))
+
+
+async def _request(context: HandlerContext, interaction: Interaction, command: AskFile) -> Answer:
+    """Request a file, which arrives as a message."""
+    result = await context.run(ask_file, command)
     if interaction.view.get("type") == "modal":
         await show_result_page(context, interaction, result, "file-comes")
     elif isinstance(result, Refusal):
@@ -381,7 +406,7 @@ async def open_public_copy(context: HandlerContext, interaction: Interaction) ->
         words = await context.words(interaction)
         await context.open_modal(
             interaction,
-            own_minutes.render_public_copy_form(*loaded, words, reads_files=_can_upload(context, interaction)),
+            own_minutes.render_public_copy_form(*loaded, words, reads_files=can_upload_files(context, interaction)),
         )
     return None
 
@@ -398,7 +423,7 @@ async def _upload_public_copy(context: HandlerContext, interaction: Interaction)
     command = AddPublicCopy(
         act=interaction.act, meeting=interaction.value, file=file, confirmed=interaction.entered("confirmed")
     )
-    render = partial(own_minutes.render_public_copy_form, reads_files=_can_upload(context, interaction))
+    render = partial(own_minutes.render_public_copy_form, reads_files=can_upload_files(context, interaction))
     return await _respond(context, interaction, await context.run(add_public_copy, command), "public-copy-done", render)
 
 
@@ -422,6 +447,8 @@ ACTIONS = {
     "minutes.drop-file": drop_file,
     "minutes.keep-file": keep,
     "minutes.download": download,
+    "minutes.note": download_note,
+    "minutes.word": download_for_editing,
     "minutes.public-copy": open_public_copy,
     "minutes.remove-copy": remove_copy,
 }

@@ -1,34 +1,40 @@
-"""Handlers for adding, uploading, sending and erasing papers, and for downloading a document as a file."""
+"""Handlers for adding, uploading and erasing papers, and for downloading a document as a file."""
 
-from collections.abc import Mapping
-from dataclasses import replace
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict, replace
 from datetime import date
-from functools import partial
 from typing import Any
 
 from bot.handlers.core.answers import reject_file, render_refusal_page, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import (
+    confirm_meeting_form,
     open_meeting_modal,
+    read_meeting_brief,
     refresh_parent_modal,
     resolve_meeting,
     respond_to_meeting_form,
-    show_result_page,
 )
-from bot.handlers.core.uploaded_files import answer_in_time, get_uploaded_file, read_paper
+from bot.handlers.core.uploaded_files import (
+    answer_in_time,
+    can_upload_files,
+    get_uploaded_file,
+    list_uploaded_files,
+    read_paper,
+)
+from bot.handlers.meetings.minutes import build_minutes_request
 from bot.rules.facts.findings import Refusal
 from bot.rules.parsing.commands import decision_typed
 from bot.services.agenda.papers import (
     GONE,
     AddPaper,
+    CheckedFile,
     PaperAdded,
     RemovePaper,
-    SendPapers,
     UploadPaper,
     add_paper,
     remove_paper,
-    send_papers,
     upload_paper,
 )
 from bot.services.bodies.erasure import ErasePaper, erase_paper, list_erasable
@@ -36,24 +42,94 @@ from bot.services.briefs.documents import Document, DocumentQuery, document
 from bot.services.briefs.editions import NoticeBrief
 from bot.services.briefs.meeting import MeetingBrief
 from bot.services.briefs.papers import meeting_uploads
-from bot.services.checks.fields import LocalTimeQuery, read_local_time
+from bot.services.checks.fields import FieldErrors, LocalTimeQuery, read_local_time
 from bot.services.documents.downloads import AskFile, OfferQuery, ask_file, offered
 from bot.services.participants.meeting_facts import MeetingQuery
 from bot.services.shared_writes.files import ORIGINAL, Tongue
+from bot.text import Words, own, strong
 from bot.views.components import pages
 from bot.views.components.blocks import Block
 from bot.views.meetings import papers
-from bot.views.papers.downloads import BOTH_PARTS, DOCUMENTS, PARTS, asking, list_choices, value_of
+from bot.views.papers.downloads import BOTH_PARTS, DOCUMENTS, LOG_PARTS, PART_ONE, PARTS, asking, list_choices, value_of
 
 WAIT_SECONDS = 2.0
 """How long the acknowledgement waits for an upload to be checked and stored."""
 
 
 async def open_paper_form(context: HandlerContext, interaction: Interaction) -> Answer:
-    """Open the form that adds a paper. Files can be uploaded only in Slack."""
-    render = partial(papers.adding, reads_files=context.reads_files and not interaction.act.browser)
+    """Open the form that adds papers. Files can be uploaded only in Slack, so elsewhere it takes one link."""
+    render = papers.render_files_form if can_upload_files(context, interaction) else papers.adding
     await open_meeting_modal(context, interaction, render, "agenda-item")
     return None
+
+
+async def switch_paper_form(context: HandlerContext, interaction: Interaction) -> Answer:
+    """Replace the form with another page of it, or with the form for one paper, which also takes a link."""
+    meeting, _, page = interaction.value.partition(" ")
+    brief, words = await read_meeting_brief(context, interaction, meeting), await context.words(interaction)
+    if brief is None:
+        view = pages.not_found(words)
+    elif page.isdecimal():
+        view = papers.render_files_form(brief, words, int(page))
+    else:
+        view = papers.adding(brief, words, reads_files=can_upload_files(context, interaction))
+    await context.update_modal(interaction, view)
+    return None
+
+
+async def add_files(context: HandlerContext, interaction: Interaction) -> Answer:
+    """Add each file to the item in whose field it was put."""
+    words = await context.words(interaction)
+    fields = [name for name in interaction.all_entered if name.startswith(papers.FILES)]
+    files = [(name, file) for name in fields for file in list_uploaded_files(interaction, name)]
+    if not files:
+        return {"response_action": "errors", "errors": dict.fromkeys(fields[:1], words.say("upload-files.missing"))}
+
+    def render(_errors: list[str]) -> Mapping[str, Any]:
+        return pages.page(words, "add-papers", [words.say("papers-added-done", count=len(files))])
+
+    work, waiting = (
+        _upload_all(context, interaction, files),
+        pages.page(words, "add-papers", [words.say("upload-working")]),
+    )
+    return await answer_in_time(context, interaction, work, seconds=WAIT_SECONDS, waiting=waiting, render=render)
+
+
+async def _upload_all(
+    context: HandlerContext, interaction: Interaction, files: Sequence[tuple[str, Mapping[str, Any]]]
+) -> Answer:
+    """Take the files in turn, so that only one is in memory. One that is refused does not stop the others."""
+    words, added, remarks = await context.words(interaction), 0, []
+    for number, (field, file) in enumerate(files):
+        result: object = await read_paper(context, file, words)
+        if isinstance(result, CheckedFile):
+            act = replace(interaction.act, request=f"{interaction.act.request}:{number}")
+            item = field.removeprefix(papers.FILES)
+            result = await context.run(upload_paper, UploadPaper(act=act, item=item, **asdict(result)))
+        added += isinstance(result, PaperAdded)
+        if remark := _describe_upload(result, words):
+            remarks.append(f"{strong(own(str(file.get('name', '')), papers.TITLE))}\n{remark}")
+    done = words.say("papers-added-done", count=added)
+    if not remarks:
+        return await confirm_meeting_form(context, interaction, done, interaction.value)
+    await refresh_parent_modal(context, interaction, done)
+    return {"response_action": "update", "view": pages.page(words, "add-papers", [done, *remarks])}
+
+
+def _describe_upload(result: object, words: Words) -> str:
+    """Say why a file was refused or is not in the pack. It is empty if there is nothing to say."""
+    match result:
+        case PaperAdded(left_out=""):
+            return ""
+        case PaperAdded():
+            return f"{words.say('upload-added-separately')} {words.say(f'upload-{result.left_out}')}"
+        case Refusal():
+            why = words.why(result.finding, None)
+        case FieldErrors():
+            why = " ".join(words.field_error(finding, None) for finding in result.errors.values())
+        case _:
+            why = str(result)
+    return f"{words.say('upload-failed')} {why}"
 
 
 async def add(context: HandlerContext, interaction: Interaction) -> Answer:
@@ -90,13 +166,6 @@ async def _upload(context: HandlerContext, interaction: Interaction, file: Mappi
     return await respond_to_meeting_form(context, interaction, result, "paper-added-done")
 
 
-async def out(context: HandlerContext, interaction: Interaction) -> Answer:
-    """Record that a meeting's agenda and papers have been sent out."""
-    result = await context.run(send_papers, SendPapers(act=interaction.act_on_page, meeting=interaction.value))
-    await show_result_page(context, interaction, result, "papers-out-done")
-    return None
-
-
 async def show(context: HandlerContext, interaction: Interaction) -> Answer:
     await context.open_modal(interaction, await _render(context, interaction))
     return None
@@ -124,13 +193,27 @@ async def _render(context: HandlerContext, interaction: Interaction, result: obj
 
 
 async def download(context: HandlerContext, interaction: Interaction) -> Answer:
-    """Request one paper, or the pack as a PDF. It arrives as a message."""
-    is_paper = interaction.name == "papers.get"
-    kind, form = (Document.PAPER, ORIGINAL) if is_paper else (Document.PACK, "pdf")
-    query = DocumentQuery(
-        act=interaction.act, document=kind, about=interaction.value, part_two=interaction.name == "papers.pack-both"
-    )
-    result = await context.run(ask_file, AskFile(act=interaction.act, query=query, forms=(form,)))
+    """Request one paper. It arrives as a message."""
+    query = DocumentQuery(act=interaction.act, document=Document.PAPER, about=interaction.value)
+    return await _request(context, interaction, AskFile(act=interaction.act, query=query, forms=(ORIGINAL,)))
+
+
+async def download_minutes(context: HandlerContext, interaction: Interaction) -> Answer:
+    """Request the secretary's own file of the minutes that this meeting is to approve."""
+    command = await build_minutes_request(context, interaction, interaction.value.partition(" ")[2])
+    return await _request(context, interaction, command)
+
+
+async def download_all(context: HandlerContext, interaction: Interaction) -> Answer:
+    """Request the pack as a PDF, and every paper that it lacks. A browser takes one file, so it gets only the pack."""
+    part_two = interaction.name == "papers.pack-both"
+    query = DocumentQuery(act=interaction.act, document=Document.PACK, about=interaction.value, part_two=part_two)
+    command = AskFile(act=interaction.act, query=query, forms=("pdf",), with_papers=not interaction.act.browser)
+    return await _request(context, interaction, command)
+
+
+async def _request(context: HandlerContext, interaction: Interaction, command: AskFile) -> Answer:
+    result = await context.run(ask_file, command)
     await context.update_modal(interaction, await _render(context, interaction, result, "file-comes"))
     return None
 
@@ -259,6 +342,7 @@ async def send(context: HandlerContext, interaction: Interaction) -> Answer:
     query = DocumentQuery(
         act=interaction.act, document=Document(named), body=body, about="" if body else about, since=since,
         until=_read_date(interaction, "until"), part_two=interaction.all_entered.get(PARTS) == BOTH_PARTS,
+        part_one=interaction.all_entered.get(LOG_PARTS) == PART_ONE,
     )  # fmt: skip
     forms, chosen = (
         DOCUMENTS[query.document].forms,
@@ -276,15 +360,23 @@ def _read_date(interaction: Interaction, name: str) -> date | None:
 
 ACTIONS = {
     "agenda.paper": open_paper_form,
-    "agenda.papers-out": out,
+    "agenda.papers-page": switch_paper_form,
+    "agenda.paper-link": switch_paper_form,
     "papers.show": show,
     "papers.get": download,
-    "papers.pack": download,
-    "papers.pack-both": download,
+    "papers.minutes": download_minutes,
+    "papers.pack": download_all,
+    "papers.pack-both": download_all,
     "papers.remove": remove,
     "papers.erase": choose_to_erase,
     "file.ask": open_download_form,
     "file.what": changed,
 }
-VIEWS = {"agenda.paper": add, "papers.erase": preview_erasure, "papers.erase-now": erase, "file": send}
+VIEWS = {
+    "agenda.papers": add_files,
+    "agenda.paper": add,
+    "papers.erase": preview_erasure,
+    "papers.erase-now": erase,
+    "file": send,
+}
 VERBS = {"file": typed}

@@ -5,6 +5,13 @@ from dataclasses import replace
 from bot.handlers.core.answers import ask_about_matters, check_first, read_matter_answers
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
+from bot.handlers.core.kept_out import (
+    list_newly_ticked,
+    make_kept_out_handler,
+    offer_kept_out,
+    read_kept_from,
+    read_kept_out_change,
+)
 from bot.handlers.core.meeting_answers import (
     approve_and_store,
     ask_which_meeting,
@@ -12,6 +19,7 @@ from bot.handlers.core.meeting_answers import (
     read_meeting_brief,
     refresh_current_modal,
     refresh_run_modal,
+    refuse_early_closing,
     refuse_if_forbidden,
     respond_to_meeting_form,
     send_and_store,
@@ -26,6 +34,9 @@ from bot.services.console.screen import read_early_closing
 from bot.services.meetings.closing_votes import CloseVote, close_vote, still_to_ask
 from bot.services.meetings.running import LACKS_AUTHORITY, SettleItem, settle_item
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
+from bot.services.participants.kept_out import (
+    KEPT_FROM,
+)
 from bot.services.participants.meeting_facts import ItemQuery, MeetingQuery
 from bot.services.results.earlier_matters import RESCINDS
 from bot.views.components import pages
@@ -48,6 +59,7 @@ async def item(context: HandlerContext, interaction: Interaction) -> Answer:
         words=interaction.entered("words"),
         papers=interaction.entered("papers"),
         confidential=interaction.entered("confidential"),
+        kept_from=read_kept_from(interaction),
         is_reason_preset=bool(preset),
         same_matter=read_matter_answers(interaction) | ({RESCINDS: rescinds} if rescinds else {}),
     )
@@ -57,10 +69,36 @@ async def item(context: HandlerContext, interaction: Interaction) -> Answer:
     )
 
 
+async def ask_to_mark(context: HandlerContext, interaction: Interaction) -> Answer:
+    """Open the form that marks an item, or show it again for the item that has just been chosen in it."""
+    brief, words = await read_meeting_brief(context, interaction), await context.words(interaction)
+    is_open = interaction.name == "agenda.confidential-item"
+    view = pages.not_found(words)
+    if brief is not None:
+        chosen = confidentiality.find_selected(brief, interaction.entered("item") if is_open else "")
+        kept_out = await offer_kept_out(context, interaction, chosen.id if chosen else brief.meeting.id)
+        view = confidentiality.marking(
+            brief, words, chosen, kept_out, _read_new_answers(interaction) if is_open else {}
+        )
+    await (context.update_modal if is_open else context.open_modal)(interaction, view)
+    return None
+
+
+def _read_new_answers(interaction: Interaction) -> dict[str, str]:
+    """Return a reason that was typed before its item was chosen, and anyone who was ticked then."""
+    reason = interaction.entered("reason")
+    answers = {"reason": reason} if reason != interaction.prefilled.get("reason") else {}
+    return answers | {KEPT_FROM: ",".join(list_newly_ticked(interaction))}
+
+
 async def mark(context: HandlerContext, interaction: Interaction) -> Answer:
     """Mark an agenda item as confidential, or as no longer confidential."""
     command = KeepConfidential(
-        act=interaction.act, item=interaction.entered("item"), reason=interaction.entered("reason"), is_marking=True
+        act=interaction.act,
+        item=interaction.entered("item"),
+        reason=interaction.entered("reason"),
+        is_marking=True,
+        kept_out=read_kept_out_change(interaction),
     )
     result = await context.run(keep_confidential, command)
     key, facts = confidentiality.describe_marking(result, await context.words(interaction))
@@ -175,7 +213,8 @@ async def _render_closing(context: HandlerContext, interaction: Interaction) -> 
 
 
 async def ask_to_close(context: HandlerContext, interaction: Interaction) -> Answer:
-    await context.open_modal(interaction, await _render_closing(context, interaction))
+    refusal = await refuse_early_closing(context, interaction)
+    await context.open_modal(interaction, refusal or await _render_closing(context, interaction))
     return None
 
 
@@ -213,9 +252,10 @@ async def approve(context: HandlerContext, interaction: Interaction) -> Answer:
 
 
 ACTIONS = {
-    "agenda.add": make_meeting_handler(forms.add_item, "agenda-item"),
+    "agenda.add": make_kept_out_handler(forms.add_item, "agenda-item"),
     "agenda.agree": agree,
-    "agenda.confidential": make_meeting_handler(confidentiality.marking),
+    "agenda.confidential": ask_to_mark,
+    "agenda.confidential-item": ask_to_mark,
     "agenda.leave-out": leave,
     "meeting.settle": ask_settle,
     "console.defer": ask_settle,

@@ -54,9 +54,19 @@ async def show_people(context: HandlerContext, interaction: Interaction) -> Answ
     elif query.person and entries:
         view = views.render_address_form(query.body, entries[0], words)
     else:
-        view = views.render_people(query.body, entries, words)
-    await context.open_modal(interaction, view)
+        attaches = await context.read(sign_in.is_attaching, query)
+        view = views.render_people(query.body, entries, words, attaches_files=attaches)
+    show = context.update_modal if interaction.name.startswith("attaching.") else context.open_modal
+    await show(interaction, view)
     return None
+
+
+async def choose_attaching(context: HandlerContext, interaction: Interaction) -> Answer:
+    """Start or stop attaching papers and minutes to a committee's emails. The page shows any refusal."""
+    attaches = interaction.name == "attaching.start"
+    command = sign_in.SetAttaching(act=interaction.act, body=interaction.value, attaches_files=attaches)
+    await context.run(sign_in.set_attaching, command)
+    return await show_people(context, interaction)
 
 
 async def end_all(context: HandlerContext, interaction: Interaction) -> Answer:
@@ -172,6 +182,8 @@ async def link(context: HandlerContext, interaction: Interaction) -> Answer:
 ACTIONS = {
     "access.own": show_own,
     "access.people": show_people,
+    "attaching.start": choose_attaching,
+    "attaching.stop": choose_attaching,
     "browser.end": end_own,
     "browser.end-all": end_all,
     "browser.disown": disown,

@@ -13,7 +13,7 @@ from bot.handlers.core.meeting_answers import (
     respond_to_meeting_form,
 )
 from bot.handlers.core.people import describe_typed_address, run_for_person
-from bot.handlers.votes.voting import show_outcome
+from bot.handlers.votes.voting import refresh_details, show_outcome
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
 from bot.rules.parsing.commands import body_typed
@@ -165,14 +165,11 @@ async def choose(context: HandlerContext, interaction: Interaction) -> Answer:
     result = await context.run(
         cast_for_proxy, CastForProxy(act=interaction.act, proxy=interaction.value, choice=_CHOICES[interaction.name])
     )
-    if (
-        interaction.is_ephemeral
-    ):  # The outbox cannot update a temporary receipt, on which earlier versions put these buttons.
-        show_outcome(
-            context,
-            replace(interaction, value=result.decision) if isinstance(result, ProxyVoteCast) else interaction,
-            result,
-        )
+    if interaction.is_ephemeral:  # The outbox cannot update a temporary receipt, which once had these buttons.
+        about = replace(interaction, value=result.decision) if isinstance(result, ProxyVoteCast) else interaction
+        show_outcome(context, about, result)
+    else:
+        refresh_details(context, interaction, result)
     return None
 
 

@@ -1,6 +1,6 @@
 """Open a confidential message in a window, and show there what each tap in it did."""
 
-from bot.handlers.core.answers import render_refusal_page
+from bot.handlers.core.answers import render_decision_modal, render_refusal_page
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.message_loading import has_subject, load_message_data
@@ -10,13 +10,12 @@ from bot.services.briefs.decision import DecisionBrief
 from bot.services.web.pages import OwnMessageQuery, find_own_message
 from bot.views.components import pages
 from bot.views.components.blocks import Block, divider
-from bot.views.confidential_messages import render_window
-from bot.views.decisions.own_vote import find_own_statement
-from bot.views.decisions.wording import read_in, running
+from bot.views.confidential_messages import is_about_own_vote, render_window
 from bot.views.messages import render
-from bot.views.votes.receipts import render_own_vote
+from bot.views.votes import explanation
 
-_VOTES = frozenset(f"vote.{choice.value}" for choice in Choice)
+_ANSWERS = frozenset({"consensus.agree", *(f"vote.{choice.value}" for choice in Choice)})
+"""Another message, such as a ruling, can have these buttons. Only Details shows what they did."""
 
 
 async def open_message(context: HandlerContext, interaction: Interaction) -> Answer:
@@ -45,7 +44,7 @@ async def _render_reply(context: HandlerContext, interaction: Interaction) -> li
 
 
 async def render_own_message(context: HandlerContext, interaction: Interaction, ident: str) -> Block:
-    """Render one of the person's own messages, with what they may read at this moment."""
+    """Render one of the person's own messages, or the Details that it leads to, as they may read it now."""
     words = await context.words(interaction)
     if (message := await context.read(find_own_message, OwnMessageQuery(act=interaction.act, id=ident))) is None:
         return pages.not_found(words)
@@ -54,22 +53,10 @@ async def render_own_message(context: HandlerContext, interaction: Interaction, 
     about, _ = await load_message_data(context.store, message, owed=False, language=words.language)
     if about is None and has_subject(message):
         return pages.not_found(words)
-    if interaction.name in _VOTES and isinstance(about, DecisionBrief) and _has_voted(about):
-        return render_window(ident, render_own_vote(read_in(about, words), words).blocks, words)
-    kind, data = message.kind, message.data
-    if (
-        interaction.name == "consensus.agree"
-        and isinstance(about, DecisionBrief)
-        and (response := find_own_statement(about))
-    ):
-        kind, data = "consensus-receipt", {"statement": response.id}
-    shown = render(kind, about, data, (words,), again=True)
+    if isinstance(about, DecisionBrief) and (is_about_own_vote(message, about) or interaction.name in _ANSWERS):
+        return dict(await render_decision_modal(context, interaction, about.decision.id, explanation.needed))
+    shown = render(message.kind, about, message.data, (words,), again=True)
     return render_window(ident, shown.blocks if shown else [], words)
-
-
-def _has_voted(brief: DecisionBrief) -> bool:
-    """The receipt for a vote is another message, so a request can't show it."""
-    return running(brief) and brief.reader is not None and brief.reader.my_ballot is not None
 
 
 ACTIONS = {"message.open": open_message}

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from bot.handlers.core.answers import render_decision_modal
 from bot.handlers.core.commands import build_ephemeral
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
@@ -27,7 +28,7 @@ from bot.views.components.blocks import Block, note
 from bot.views.components.form import modal
 from bot.views.duties import lists
 from bot.views.messages import render
-from bot.views.votes import forms
+from bot.views.votes import explanation, forms
 
 _LIST = "page.duties"
 _COVER_TASKS = {
@@ -35,12 +36,10 @@ _COVER_TASKS = {
     "agree-deputy": "deputy-proposed",
 }
 _RULING_TASKS = {"rule-on-conflict": "conflict-ruling", "rule-on-item": "item-ruling"}
+_VOTE_TASKS = frozenset({"vote", "consent", "vote-proxy"})
 _REQUESTS = {
-    "vote": ("reminder", "seat"),
-    "consent": ("reminder", "seat"),
     "answer-nomination": ("alternate-offer", "nomination"),
     "answer-proxy": ("proxy-offer", "proxy"),
-    "vote-proxy": ("proxy-ballot", "proxy"),
     "signature": ("signature-request", ""),
     "casting-vote": ("casting-request", ""),
     "result-confirmation": ("confirmation-request", ""),
@@ -106,11 +105,13 @@ async def open_task(context: HandlerContext, interaction: Interaction) -> Answer
 
 
 async def _render_task(context: HandlerContext, interaction: Interaction, *, has_acted: bool) -> Block:
-    """Show the same request as the task's own message. After an answer, that request shows the outcome."""
+    """Show the same request as the task's own message, or a vote's Details. After an answer, that shows the outcome."""
     body, _, key = interaction.value.partition(":")
+    name, decision, about, *_ = (*key.split(":"), "", "")
+    if name in _VOTE_TASKS:
+        return dict(await render_decision_modal(context, interaction, decision, explanation.needed))
     task_query = TaskQuery(act=interaction.act, body=body, key=key)
     current, words = await context.read(find_task, task_query), await context.words(interaction)
-    name, decision, about, *_ = (*key.split(":"), "", "")
     request = None
     if current is not None and current.question:
         request = render("matter-question", None, current.question, (words,))

@@ -1,6 +1,7 @@
 """Handlers for For, Against and Abstain, for a member's own vote, and for reminders. A typed "agree" is no vote."""
 
 import asyncio
+from dataclasses import replace
 
 from bot.handlers.bodies.channels import message_deleted
 from bot.handlers.core.answers import open_decision_modal, read_refusal_context, render_refusal_page, respond_to_form
@@ -75,7 +76,8 @@ async def _show_refusal(context: HandlerContext, interaction: Interaction, refus
 def refresh_details(context: HandlerContext, interaction: Interaction, result: object) -> None:
     """If the button was in Vote details, show the new state or the refusal there, in the background."""
     if interaction.view.get("callback_id") == CALLBACK_ID:
-        context.run_in_background(_show_in_details(context, interaction, result))
+        about = replace(interaction, value=interaction.view["private_metadata"])  # A proxy's button names the proxy.
+        context.run_in_background(_show_in_details(context, about, result))
 
 
 async def _show_in_details(context: HandlerContext, interaction: Interaction, result: object) -> None:

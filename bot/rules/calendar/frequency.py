@@ -24,7 +24,7 @@ _MONTH = timedelta(days=365) / MONTHS
 _ASSUMED_MONTHS = 3
 """The gap that is assumed between meetings until the terms or the meetings themselves show one."""
 _RECENT_GAPS = 3
-_DRIFT = timedelta(days=6)
+DRIFT = timedelta(days=6)
 """How much later a day such as the second Tuesday can fall in another month."""
 
 WEEK = timedelta(days=7)
@@ -76,7 +76,7 @@ def _find_likely_day(rhythm: RhythmForm | None, start: date, previous: date, mon
         end = month_end(months_after(previous, MONTHS // rhythm.times_a_year))
     else:
         end = find_deadline(rhythm, previous, (), None)
-    return end.replace(day=min(end.day, start.day + _DRIFT.days))
+    return end.replace(day=min(end.day, start.day + DRIFT.days))
 
 
 def count_months_to_next(months: Collection[int], day: date) -> int:
@@ -103,6 +103,15 @@ def _find_yearly_deadline(times: int, last: date, held: Collection[date], since:
     else:
         paced, soonest = months_after(year_end, 1 - needed), month_end(months_after(last, 1))
     return min(max(paced, soonest), year_end)
+
+
+def list_shortfall(rhythm: RhythmForm | None, days: Collection[date], since: date, year: int) -> list[date]:
+    """Return a deadline for each meeting that a calendar year needs besides those on `days`, a month apart."""
+    if rhythm is None or rhythm.times_a_year is None:
+        return []
+    year_end = date(year, MONTHS, 31)
+    missing = _count_required(rhythm.times_a_year, year_end, since) - sum(day.year == year for day in days)
+    return [month_end(months_after(year_end, -earlier)) for earlier in reversed(range(min(missing, MONTHS)))]
 
 
 def _count_required(times: int, year_end: date, since: date | None) -> int:

@@ -40,6 +40,15 @@ def find_needed_in_person(terms: Terms) -> frozenset[str]:
     return frozenset(seat for seat in named if not is_quorate(terms.seat_ids - {seat}))
 
 
+@lru_cache(maxsize=256)
+def find_named_in_quorum(terms: Terms) -> frozenset[str]:
+    """Return the seats that any quorum asks for by office or by name, such as the Chair's."""
+    quorums = (terms.quorum_of(kind, channel) for kind in terms.classes.values() for channel in terms.channels)
+    comparisons = (count for quorum in quorums for rule in quorum.rules for count in counts(rule.condition))
+    naming = (count for count in comparisons if count.narrowed and not (count.classes or count.organisations))
+    return frozenset(seat for count in naming if count.measure is None for seat in count.among or ())
+
+
 def count_attendance(terms: Terms, kind: DecisionClass, record: Record, sets: Sets) -> Quorum:
     """Return a meeting's quorum apart from any vote. It is enough that those present could cast the votes it needs."""
     quorum = label_votes(resolve_rules(terms, kind, record, _with_voting(sets, sets[MAY_VOTE])).quorum, "possible")

@@ -30,8 +30,9 @@ from bot.services.agenda.items import (
     is_other_business,
     set_title,
 )
-from bot.services.agenda.later_business import KEPT_OPEN, choose_confidentiality
+from bot.services.agenda.later_business import KEPT_OPEN, choose_confidentiality, keep_from
 from bot.services.agenda.order import gather_parts, keep_sent_numbers, list_with_parts, place_item, store_order
+from bot.services.agenda.papers import circulate_agenda
 from bot.services.agenda.pasting import check_lines
 from bot.services.agenda.sub_items import set_heading, store_added_heading, store_headings
 from bot.services.agenda.unfinished_business import (
@@ -63,7 +64,8 @@ from bot.services.matters.headings import (
 )
 from bot.services.matters.resemblance import Wording
 from bot.services.participants.body_roles import roles_in
-from bot.services.participants.confidentiality import is_item_hidden, item_told
+from bot.services.participants.confidentiality import check_not_kept_out, is_item_hidden, item_told
+from bot.services.participants.kept_out import KEPT_FROM, check_kept_from
 from bot.services.participants.meeting_facts import MeetingFacts, was_observed
 from bot.services.participants.meeting_roles import (
     actors_at,
@@ -78,7 +80,7 @@ from bot.services.participants.meeting_roles import (
 )
 from bot.services.results.earlier_matters import Links, NewBusiness
 from bot.services.results.outcomes import overtaken
-from bot.services.shared_writes.meeting_messages import post_agenda, tell_at
+from bot.services.shared_writes.meeting_messages import tell_at
 from bot.services.shared_writes.proxy_messages import tell_proxy_voters
 from bot.services.shared_writes.refusals import refuse, refuse_at, refuse_unknown
 from bot.services.shared_writes.sittings import change
@@ -141,6 +143,7 @@ class AddItem:
     words: str = ""
     papers: str = ""
     confidential: str = ""
+    kept_from: tuple[str, ...] = ()
     same_matter: Mapping[str, str] = field(default_factory=dict)
     is_reason_preset: bool = False
     """This and `same_matter` are as in `OpenDecision`."""
@@ -215,12 +218,15 @@ def add_item(tx: Transaction, command: AddItem) -> ItemAdded | Refusal | FieldEr
         return error
     is_raised = can_raise(tx, meeting, command.act.person)
     # With anything more than a title, taking the waiting item would lose what was typed.
-    is_title_only = not (command.words or command.papers or command.confidential)
+    is_title_only = not (command.words or command.papers or command.confidential or command.kept_from)
     item = find_waiting_item(tx, meeting, command.title) if is_raised and is_title_only else None
     if item is None:
         links = _find_links(tx, meeting, command, line.label)
         if links.questions is not None:
             return links.questions
+        reason = choose_confidentiality(tx, command, links)
+        if (finding := check_kept_from(tx, meeting.body.id, command.kept_from, reason)) is not None:
+            return FieldErrors(errors={KEPT_FROM: finding})
         meeting = prepared(tx, meeting, tx.now())
         item = _enter_item(
             tx, meeting, command, links, line.label, late=is_raised or is_late_from(tx, meeting, tx.act.person)
@@ -257,6 +263,7 @@ def _enter_item(
     if command.is_reason_preset and item.confidential is None:
         tx.log(meeting.body.id, KEPT_OPEN, {"item": item.id})
     store_added_heading(tx, item)
+    keep_from(tx, item, command.kept_from)
     return item
 
 
@@ -342,7 +349,7 @@ def _finalise_agenda(tx: Transaction, meeting: MeetingFacts, now: datetime) -> N
         if item.notified_at is None and item.state is ItemState.ACCEPTED and item.id not in raised:
             tx.update_item(item.id, notified_at=now)
     meeting = change(tx, meeting, agenda_agreed_at=now)
-    post_agenda(tx, meeting, now, agreed_by=agreed_by)
+    circulate_agenda(tx, meeting, agreed_by=agreed_by)
 
 
 def check_may_agree(tx: Transaction, house: MeetingFacts, person: str) -> Finding | None:
@@ -401,6 +408,7 @@ class AddMissingItem:
     title: str
     is_sub_item: bool = False
     confidential: str = ""
+    kept_from: tuple[str, ...] = ()
 
 
 def map_main_items(labels: Mapping[str, Label]) -> dict[str, list[str]]:
@@ -434,6 +442,7 @@ def add_missing_item(tx: Transaction, command: AddMissingItem) -> ItemAdded | Re
     errors = {
         "title": check_words(line.title, name="title", limit=ITEM_TITLE_LIMIT) or check_lines([line], items),
         "confidential": check_words(reason, name="reason", limit=REASON_LIMIT, required=False),
+        KEPT_FROM: check_kept_from(tx, after.body, command.kept_from, reason),
     }
     if (error := wrong_fields(errors)) is not None:
         return error
@@ -452,6 +461,7 @@ def add_missing_item(tx: Transaction, command: AddMissingItem) -> ItemAdded | Re
     if command.is_sub_item:
         tx.update_item(item.id, inherits_confidentiality=confidential is not None or None)
         set_heading(tx, item, after)
+    keep_from(tx, item, command.kept_from)
     store_headings(tx, item.meeting)
     tx.log(meeting.body.id, "slack:agenda:item-added", {"item": item.id, "late": False, "title": tx.text(item.title)})
     return ItemAdded(item=item.id, meeting=item.meeting, title=line.title, late=False)
@@ -519,6 +529,7 @@ def bring_to_meeting(tx: Transaction, command: BringToMeeting) -> Brought | Refu
     finding = check_permission(
         "agenda-after-vote", roles_in(tx, body, command.act.person), decision=decision, terms=terms, now=now
     )
+    finding = finding or check_not_kept_out(tx, decision, command.act.person)
     if (finding := finding or overtaken(tx, decision, "meeting")) is not None:
         return refuse(tx, "agenda-after-vote", finding, decision)
     if (existing := _find_existing_item(tx, decision)) is not None:

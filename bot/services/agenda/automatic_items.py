@@ -23,9 +23,9 @@ from bot.services.agenda.items import (
     lies_ahead,
     names_matters,
 )
-from bot.services.agenda.schedule import Schedule, ScheduledMeeting
+from bot.services.agenda.schedule import Schedule, ScheduledMeeting, is_not_taken
 from bot.services.agenda.sub_committees import answer_below, take_from_below
-from bot.services.agenda.sub_items import carry_heading, rejoin_headings, restore_heading
+from bot.services.agenda.sub_items import carry_heading, put_under, rejoin_headings, restore_heading
 from bot.services.agenda.unfinished_business import (
     CARRIED,
     Move,
@@ -86,7 +86,9 @@ def plan_ratification(tx: Transaction, schedule: Schedule, decision: Decision) -
 
     A meeting that has begun keeps the item while a correction waits, because the correction may answer it.
     """
-    meetings = [entry for entry in schedule.list_receiving() if can_ratify_at(tx, decision, entry.meeting)]
+    meetings = [
+        entry for entry in schedule.list_receiving(decision.matter) if can_ratify_at(tx, decision, entry.meeting)
+    ]
     if (answer := ratified_since(tx, decision)) is not None:
         # An answer that was entered ahead of a meeting is put to that meeting when it begins.
         meetings = [entry for entry in meetings if entry.meeting.id == answer.meeting]
@@ -104,7 +106,7 @@ def _keep_if_begun(schedule: Schedule, move: Move) -> Move:
 def plan_noting(tx: Transaction, schedule: Schedule, decision: Decision) -> Move:
     """Return what must change so that a chair's action is on the next agenda until a meeting has noted it."""
     items = _list_items(tx, decision, ItemKind.NOTING)
-    meetings = [entry for entry in schedule.list_receiving() if entry.could_hear_of(decision)]
+    meetings = [entry for entry in schedule.list_receiving(decision.matter) if entry.could_hear_of(decision)]
     is_noted = any(item.state is ItemState.DONE for item in items)
     outcome = ended(tx, decision)
     # An action that a rule still holds, or has stopped, is not a decision that a meeting could note.
@@ -121,7 +123,9 @@ def plan_confirmation(tx: Transaction, schedule: Schedule, decision: Decision) -
     items, tabled = _list_items(tx, decision, ItemKind.STANDING), tx.tabled(decision.id)
     heard = {tabled.meeting if tabled else "", *(item.meeting for item in items if item.state is ItemState.DONE)}
     meetings = [
-        entry for entry in schedule.list_receiving() if entry.meeting.id not in heard and entry.could_hear_of(decision)
+        entry
+        for entry in schedule.list_receiving(decision.matter)
+        if entry.meeting.id not in heard and entry.could_hear_of(decision)
     ]
     is_due = bool(meetings and list_awaited_rules(tx, decision)) and not has_time_to_confirm(tx, decision, meetings[0])
     move = _plan_move(schedule, decision, ItemKind.STANDING, items, meetings if is_due else [])
@@ -300,12 +304,34 @@ def apply_move(tx: Transaction, move: Move) -> AgendaItem | None:
             carry_invitations(tx, earlier, meeting, successor)
             carry_heading(tx, earlier, successor)
         restore_heading(tx, successor)
+        if move.about is not None and move.kind is not ItemKind.MATTER:
+            _carry_papers(tx, tx.matter_items(successor.matter), successor)
+            _put_with_decisions(tx, tx.item(successor.id) or successor)
     for item in move.remove:
         if move.replaced_by is not None and not is_automatic(move.replaced_by):
             _hand_over_papers(tx, item, move.replaced_by)
         if (meeting := load_meeting(tx, item.meeting)) is not None:
             _remove_item(tx, meeting, item)
     return successor
+
+
+def _put_with_decisions(tx: Transaction, item: AgendaItem) -> None:
+    """Put a ratification or a chair's action under the item that was chosen for them, while that is open."""
+    items = {other.id: other for other in tx.items(item.meeting)}
+    heading = next((other for other in items.values() if other.takes_decisions), None)
+    if heading is None or heading.state is not ItemState.ACCEPTED or heading.confidential is not None:
+        return
+    earlier = tx.item(item.heading) if item.heading else None
+    if item.kind is not ItemKind.STANDING and item.heading not in items and not (earlier and earlier.confidential):
+        put_under(tx, item, heading)
+
+
+def leave_due(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> None:
+    """Take due business off the agenda of a past meeting that did not take it. It goes to the next meeting."""
+    meeting = load_meeting(tx, item.meeting) or meeting
+    about = item.decision if item.kind is ItemKind.MINUTES else item.matter
+    meeting = change(tx, meeting, not_taken=f"{meeting.sitting.not_taken or ''} {about}".strip())
+    take_off(tx, meeting, item)
 
 
 def _hand_over_papers(tx: Transaction, carried: AgendaItem, typed: AgendaItem) -> None:
@@ -379,8 +405,8 @@ def _enter_standing_items(tx: Transaction, meeting: MeetingFacts, now: datetime)
     if all(item.kind is not ItemKind.DECLARATIONS for item in items):
         _start_agenda(tx, meeting, now)
     for earlier in _list_unapproved(tx, meeting) if takes_other_business(meeting) else ():
-        if earlier.id not in listed:
-            _enter_minutes(tx, meeting, earlier, now)
+        if earlier.id not in listed and not is_not_taken(meeting.sitting, earlier.id):
+            _carry_papers(tx, tx.items_since(earlier.body, earlier.held_at), _enter_minutes(tx, meeting, earlier, now))
     return meeting
 
 
@@ -395,7 +421,7 @@ def _start_agenda(tx: Transaction, meeting: MeetingFacts, now: datetime) -> None
     enter(kind=ItemKind.STANDING, standing=StandingItem.OTHER_BUSINESS.value)
 
 
-def _enter_minutes(tx: Transaction, meeting: MeetingFacts, earlier: Meeting, now: datetime) -> None:
+def _enter_minutes(tx: Transaction, meeting: MeetingFacts, earlier: Meeting, now: datetime) -> AgendaItem:
     """Put an earlier meeting's minutes on the agenda, in the place that is held for them if there is one."""
     papers, kind = _get_minutes_location(tx, earlier), ItemKind.MINUTES
     day = day_of(earlier.held_at, ZoneInfo(earlier.zone))
@@ -404,8 +430,15 @@ def _enter_minutes(tx: Transaction, meeting: MeetingFacts, earlier: Meeting, now
             papers = "\n".join(filter(None, (papers, item.papers)))
             dates = date_links(papers, [item], None)
             tx.update_item(item.id, kind=kind, standing="", decision=earlier.id, papers=papers, link_dates=dates)
-            return
-    enter_item(tx, meeting, now, title="", papers=papers, kind=kind, decision=earlier.id, automatic=True)
+            return tx.item(item.id) or item
+    return enter_item(tx, meeting, now, title="", papers=papers, kind=kind, decision=earlier.id, automatic=True)
+
+
+def _carry_papers(tx: Transaction, others: Iterable[AgendaItem], item: AgendaItem) -> None:
+    """Give an item about minutes or a decision the papers that it had on its last agenda, which is among `others`."""
+    same = [row for row in others if (row.kind, row.decision) == (item.kind, item.decision) and row.id != item.id]
+    if same:
+        _hand_over_papers(tx, max(same, key=lambda row: row.proposed_at), item)
 
 
 def _list_unapproved(tx: Transaction, meeting: MeetingFacts) -> list[Meeting]:

@@ -13,19 +13,21 @@ from bot.services.agenda.agreement_requests import note_edit
 from bot.services.agenda.later_business import (
     KEPT_OPEN,
     find_confidential_heading,
+    keep_from,
     list_following_parts,
     mark_everywhere,
     trace_business,
 )
-from bot.services.agenda.sub_items import list_down_to, make_parts, store_headings
-from bot.services.checks.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.agenda.sub_items import list_down_to, make_parts
+from bot.services.checks.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.checks.permissions import Phase, Role, check_role, not_met
 from bot.services.matters.headings import list_parts
 from bot.services.participants.confidentiality import can_read_decision, is_item_hidden
+from bot.services.participants.kept_out import KEPT_FROM, NO_CHANGE, KeptOutChange, check_kept_out_change
 from bot.services.participants.meeting_facts import MeetingFacts
 from bot.services.participants.meeting_roles import lock_item, out_of_phase, roles_at
 from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
-from storage.facts import Act, AgendaItem, SittingState
+from storage.facts import Act, AgendaItem, Decision, SittingState
 from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 from storage.transaction import Transaction
@@ -44,6 +46,7 @@ class KeepConfidential:
     """The user chose Mark confidential, so an open item needs a reason."""
     down_to: str = ""
     """The ID of a later item. It and the lines above it first become parts of this one."""
+    kept_out: KeptOutChange = NO_CHANGE
 
 
 @service_result
@@ -78,8 +81,12 @@ def keep_confidential(tx: Transaction, command: KeepConfidential) -> Kept | Refu
         return refuse_at(tx, "confidence", finding, meeting)
     reason = clean_text(command.reason, lines=True)
     is_required = command.is_marking and item.confidential is None
-    if (error := check_words(reason, name="reason", limit=REASON_LIMIT, required=is_required)) is not None:
-        return FieldErrors(errors={"reason": error})
+    errors = {
+        "reason": check_words(reason, name="reason", limit=REASON_LIMIT, required=is_required),
+        KEPT_FROM: check_kept_out_change(tx, item, command.kept_out, reason),
+    }
+    if (invalid := wrong_fields(errors)) is not None:
+        return invalid
     if not reason and (code := _find_bar_to_opening(tx, item)):
         return refuse_at(tx, "confidence", not_met(meeting.terms, code, "meeting"), meeting)
     if command.down_to and reason:
@@ -90,10 +97,12 @@ def keep_confidential(tx: Transaction, command: KeepConfidential) -> Kept | Refu
 
     kept = Kept(item=item.id, meeting=meeting.meeting.id, title=item.title, confidential=bool(reason))
     if reason:
-        kept = _add_later_business(tx, kept, item)
+        refs, days = name_later_business(tx, item)
+        kept = replace(kept, later_refs=refs, later_meetings=days)
     else:
         _log_opening(tx, item)
     set_confidentiality(tx, meeting, item, reason)
+    keep_from(tx, item, command.kept_out.added, command.kept_out.removed)
     return kept
 
 
@@ -102,14 +111,18 @@ def _log_opening(tx: Transaction, item: AgendaItem) -> None:
         tx.log(item.body, KEPT_OPEN, {"item": opened.id})
 
 
-def _add_later_business(tx: Transaction, kept: Kept, item: AgendaItem) -> Kept:
-    """Name what marking an item is about to hide besides. It gives no titles, as the user may be barred from those."""
-    later = trace_business(tx, [item]).select_open()
-    own = {item.id, *(part.id for part in list_following_parts(tx, item))}
+def name_later_business(tx: Transaction, source: AgendaItem | Decision) -> tuple[tuple[str, ...], tuple[date, ...]]:
+    """Return the references of the other votes that marking will hide, and the days of the meetings.
+
+    It gives no titles, because the user may be barred from those.
+    """
+    later = trace_business(tx, [source]).select_open()
+    parts = list_following_parts(tx, source) if isinstance(source, AgendaItem) else []
+    own = {source.id, *(part.id for part in parts)}
     meetings = filter(None, (tx.meeting(other.meeting) for other in later.items.values() if other.id not in own))
     days = {meeting.held_at.astimezone(ZoneInfo(meeting.zone)).date() for meeting in meetings}
-    refs = tuple(decision.ref for decision in later.decisions.values() if tx.tabled(decision.id) is None)
-    return replace(kept, later_refs=refs, later_meetings=tuple(sorted(days)))
+    votes = (decision for decision in later.decisions.values() if decision.id not in own)
+    return tuple(vote.ref for vote in votes if tx.tabled(vote.id) is None), tuple(sorted(days))
 
 
 def _check_lines(tx: Transaction, meeting: MeetingFacts, lines: Sequence[AgendaItem]) -> Finding | None:
@@ -135,7 +148,6 @@ def set_confidentiality(tx: Transaction, house: MeetingFacts, item: AgendaItem, 
     """Make an item and its parts confidential, or open if `reason` is empty. The caller checks permission."""
     mark_everywhere(tx, house, item, reason or None, is_inherited=False)
     if house.sitting.state is SittingState.CALLED:
-        store_headings(tx, item.meeting)  # Moving to the other part changes the numbers that Quorate gave.
         note_edit(tx, house)
 
 

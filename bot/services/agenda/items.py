@@ -27,6 +27,7 @@ from bot.services.matters.interests import (
     get_interest_id,
     list_item_interests,
 )
+from bot.services.matters.notices import is_line_taken
 from bot.services.participants.meeting_facts import MeetingFacts, is_agenda_past
 from bot.services.participants.meeting_roles import days_off, load_meeting, out_of_phase, unfit_at, unsettled
 from bot.services.participants.presiding import asked_to_rule, find_heading_entry
@@ -35,6 +36,7 @@ from bot.services.results.referrals import find_deciding_motion, is_referred, le
 from bot.services.shared_writes.proxy_messages import tell_proxy_voters
 from bot.services.shared_writes.ruling_requests import announce_earlier_ruling, forward_requests
 from storage.facts import (
+    ActionPoint,
     AgendaItem,
     Decision,
     InError,
@@ -258,9 +260,11 @@ def matters_of(notice: str) -> list[str]:
     return [line.title for line in read_agenda(notice)]
 
 
-def is_in_notice(title: str, notice: str) -> bool:
-    """Return whether a notice names this title. Earlier releases left numbers such as 3.1 in an item's title."""
-    return any(title in list_readings(line) for line in read_agenda(notice)) or title in lines_typed(notice)
+def is_in_notice(tx: Transaction, house: MeetingFacts, item: AgendaItem) -> bool:
+    """Return whether the meeting's notice names this item. Earlier releases left numbers such as 3.1 in a title."""
+    title, notice = item.title, house.sitting.matters
+    has_title = any(title in list_readings(line) for line in read_agenda(notice)) or title in lines_typed(notice)
+    return has_title and not is_line_taken(notice, tx.items(item.meeting), item)
 
 
 def set_title(tx: Transaction, item: AgendaItem, title: str) -> None:
@@ -272,6 +276,12 @@ def set_title(tx: Transaction, item: AgendaItem, title: str) -> None:
     tx.log(item.body, "slack:agenda:item-renamed", {"item": item.id, "title": tx.text(title)})
     if item.kind is ItemKind.MATTER and title != item.title:
         tell_proxy_voters(tx, item)
+
+
+def name_action(action: ActionPoint, item: AgendaItem | None) -> str:
+    """Return an action's words and the title of its item. Pass the item as the reader may see it."""
+    is_named = item is not None and not item.standing and item.title not in ("", WITHHELD)
+    return f"{action.words} ({item.title})" if item and is_named else action.words
 
 
 def is_automatic(item: AgendaItem) -> bool:
@@ -295,9 +305,9 @@ def is_limited_to_notice(terms: Terms, meeting: Meeting, sitting: Sitting) -> bo
     return kind is not None and kind.names_matters and bool(sitting.called_by)
 
 
-def not_in_notice(house: MeetingFacts, item: AgendaItem) -> Finding | None:
+def not_in_notice(tx: Transaction, house: MeetingFacts, item: AgendaItem) -> Finding | None:
     """Return a finding if the meeting is limited to its notice and that omits the item, so it cannot be decided."""
-    if not names_matters(house) or is_in_notice(item.title, house.sitting.matters):
+    if not names_matters(house) or is_in_notice(tx, house, item):
         return None
     kind, facts = house.terms.meetings.kinds[house.meeting.kind], {"title": item.title}
     return Finding(code="not-in-the-notice", clause=kind.clause, met=False, facts=facts, reading=kind.reading)
@@ -360,6 +370,7 @@ def enter_item(
         matter=about.matter if about else matter or item_id,
         has_current_numbering=True,
         can_be_unnumbered=True,
+        line_titles="" if automatic else None,
         **details,
     )
     return _store_item(tx, item, is_placed=is_placed)

@@ -1,33 +1,42 @@
 """Trace the business that followed from an item or a decision, and pass its confidentiality on to it.
 
-Marking spreads forwards, and opening does not. Each item and decision stores its own reason.
+Marking spreads forwards, and back to a vote's false starts. Opening does not spread. Each item and decision stores its
+own reason. The people whom it is kept from are read by matter, so they are copied only where business passes into
+another matter.
 """
 
 import json
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
+from functools import partial
 from typing import Protocol
 
+from bot.rules.facts.findings import Result
+from bot.rules.facts.record import Channel
 from bot.services.agenda.items import is_automatic, lies_ahead
-from bot.services.agenda.order import gather_parts, is_listed, place_item, store_letters
+from bot.services.agenda.order import store_letters
 from bot.services.checks.fields import clean_text
 from bot.services.matters.headings import find_motion_scope, find_scope, label_items, list_headings, list_parts
-from bot.services.participants.confidentiality import list_cited_refs
+from bot.services.participants.confidentiality import can_read_decision, can_read_item, list_cited_refs, list_kept_from
 from bot.services.participants.meeting_facts import MeetingFacts
 from bot.services.participants.meeting_roles import load_meeting
 from bot.services.results.earlier_matters import REPLACES, REPLACES_OTHER, RESCINDS, Links
 from bot.services.results.facts import get_body
+from bot.services.results.outcomes import ended
 from bot.services.shared_writes.files import recall_files_about
 from bot.services.shared_writes.meeting_messages import report_confidential_item
 from bot.services.shared_writes.messages import refresh_result, send_confidential_copies
+from bot.services.shared_writes.unconfirmed_deputies import report_unconfirmed_deputies
 from bot.services.votes.petitions import hide_petition
-from storage.facts import AgendaItem, Decision, DecisionState, ItemKind, ItemState
+from storage.facts import AgendaItem, Body, Decision, DecisionState, ItemKind, ItemState
 from storage.facts.between import SentUp
 from storage.facts.petitions import Petition
 from storage.transaction import Transaction
 
 KEPT_OPEN = "slack:agenda:item-open-by-choice"
+KEPT_OUT = "slack:decision:kept-from"
+ITEM_KEPT_OUT = "slack:agenda:item-kept-from"
 _EVER = datetime(1970, 1, 1, tzinfo=UTC)
 _QUOTED = 40
 """How much of a title shows that it is quoted. A form that copies a long one shortens it."""
@@ -109,10 +118,27 @@ def trace_business(tx: Transaction, sources: Iterable[AgendaItem | Decision]) ->
             elif isinstance(source, Decision) and source.id not in traced.decisions:
                 traced.decisions[source.id] = source
                 tabled = tx.tabled(source.id)
-                waiting += tx.opened_again(source.id)
+                waiting += [*tx.opened_again(source.id), *_list_false_starts(tx, source)]
+                waiting += filter(None, [tx.decision_by_ref(source.corrected_as)] if source.corrected_as else ())
                 waiting += _list_later_items(tx, source, source.opened_at, tabled.meeting if tabled else "")
         waiting = [item for decision in traced.decisions if (item := _find_untraced_item(tx, decision, traced))]
     return traced
+
+
+def _list_false_starts(tx: Transaction, decision: Decision) -> list[Decision]:
+    """Return the votes and chair's actions that this one corrects or starts again. They name it, and have its words."""
+
+    def is_false_start(earlier: Decision) -> bool:
+        if earlier.channel is Channel.MEETING or decision.channel is Channel.MEETING:
+            return False
+        if earlier.corrected_as == decision.ref:
+            return True
+        if earlier.id != decision.again_of or earlier.state is DecisionState.OPEN:
+            return False
+        outcome = ended(tx, earlier)
+        return outcome is None or outcome.result not in (Result.CARRIED, Result.UNDETERMINED)
+
+    return list(filter(is_false_start, tx.matter_decisions(decision.matter)))
 
 
 def _find_untraced_item(tx: Transaction, decision: str, traced: Business) -> AgendaItem | None:
@@ -191,6 +217,8 @@ def inherit_confidentiality(tx: Transaction, item_id: str, heading_id: str | Non
     """Give an item the confidentiality of its new heading. If that has none, what the item had becomes its own."""
     item = tx.item(item_id)
     heading = tx.item(heading_id) if heading_id else None
+    if item is not None and heading is not None:
+        keep_from(tx, item, list_kept_from(tx, heading))
     if item is None or not follows_heading(item):
         return
     if heading is None or heading.confidential is None:
@@ -206,6 +234,46 @@ def find_confidential_heading(tx: Transaction, item: AgendaItem) -> AgendaItem |
     return next((heading for heading in kept if heading.confidential is not None), None)
 
 
+def keep_from(
+    tx: Transaction, source: AgendaItem | Decision, added: Collection[str], removed: Collection[str] = ()
+) -> None:
+    """Change who must not read some business, its parts and what followed from it. The caller checks the change."""
+    if not (added or removed):
+        return
+    parts = list_parts(tx.items(source.meeting), source.id) if isinstance(source, AgendaItem) else ()
+    business = trace_business(tx, [source, *parts])
+    traced: list[AgendaItem | Decision] = [*business.items.values(), *business.decisions.values()]
+    for matter in dict.fromkeys(row.matter for row in traced):
+        for row in _list_occasions(tx, matter):
+            is_traced = row.id in business.items or row.id in business.decisions
+            _store_kept_from(tx, row, {*(row.kept_from or "").split(), *(added if is_traced else ())} - set(removed))
+
+
+def _store_kept_from(tx: Transaction, row: AgendaItem | Decision, people: set[str]) -> None:
+    kept_from = " ".join(sorted(people)) or None
+    if kept_from == row.kept_from:
+        return
+    if isinstance(row, AgendaItem):
+        tx.update_item(row.id, kept_from=kept_from)
+        tx.log(row.body, ITEM_KEPT_OUT, {"item": row.id, "meeting": row.meeting, "people": sorted(people)})
+    else:
+        tx.update_decision(row.id, kept_from=kept_from)
+        tx.log(row.body, KEPT_OUT, {"ref": row.ref, "people": sorted(people)}, decision=row.id)
+
+
+def share_kept_from(tx: Transaction, first: str, second: str) -> None:
+    """Keep each of two matters that are about to be joined from the people whom the other is kept from."""
+    ones, others = _list_occasions(tx, first), _list_occasions(tx, second)
+    for sources, targets in ((ones, others), (others, ones)):
+        people = {person for row in sources for person in (row.kept_from or "").split()}
+        for row in targets:
+            keep_from(tx, row, people)
+
+
+def _list_occasions(tx: Transaction, matter: str) -> list[AgendaItem | Decision]:
+    return [*tx.matter_items(matter), *tx.matter_decisions(matter)]
+
+
 def mark_everywhere(
     tx: Transaction, meeting: MeetingFacts, item: AgendaItem, reason: str | None, *, is_inherited: bool
 ) -> None:
@@ -219,10 +287,27 @@ def mark_everywhere(
     for marked in _mark_with_parts(tx, meeting, item, reason, is_inherited=is_inherited):
         _mark_later_items(tx, marked, reason, is_inherited=is_inherited or marked is not item)
     if reason is not None:
-        _hide_business(tx, meeting, business, reason)
+        _hide_business(tx, meeting.body, business, reason)
 
 
-def _hide_business(tx: Transaction, source: MeetingFacts, business: Business, reason: str) -> None:
+def hide_decision(tx: Transaction, decision: Decision, reason: str) -> None:
+    """Mark a decision, with everything that followed from it. The caller checks permission."""
+    business = trace_business(tx, [decision])
+    for meeting in sorted({item.meeting for item in business.items.values()}):
+        tx.lock_meeting(meeting)  # Meetings are locked before their decisions.
+    _hide_business(tx, get_body(tx, decision), business, reason)
+
+
+def hide_false_starts(tx: Transaction, decision: Decision, corrected: Decision | None = None) -> None:
+    """Mark the public votes that a new confidential one restarts. `corrected` is one that is not yet linked to it."""
+    if (reason := decision.confidential) is None:
+        return
+    for earlier in filter(None, (corrected, *_list_false_starts(tx, decision))):
+        if earlier.confidential is None:
+            hide_decision(tx, earlier, reason)
+
+
+def _hide_business(tx: Transaction, body: Body, business: Business, reason: str) -> None:
     """Mark whatever is still open, and recall the files. Each is read again, because an item takes others with it."""
     for ident in business.items:
         item = tx.item(ident)
@@ -234,10 +319,10 @@ def _hide_business(tx: Transaction, source: MeetingFacts, business: Business, re
             data = {"ref": decision.ref, "reason": tx.text(reason)}
             tx.log(decision.body, "slack:decision:made-confidential", data, decision=decision.id)
             _mark_decision(tx, decision, reason)
-    for petition in list_petitions_about(tx, source.body.id, business.decisions.values()):
-        hide_petition(tx, source.body, petition, reason)
-    recall_files_about(tx, source.body.id, business.items.values(), business.decisions.values())
-    _hide_reports(tx, source.body.id, {decision.ref for decision in business.decisions.values()}, reason)
+    for petition in list_petitions_about(tx, body.id, business.decisions.values()):
+        hide_petition(tx, body, petition, reason)
+    recall_files_about(tx, body.id, business.items.values(), business.decisions.values())
+    _hide_reports(tx, body.id, {decision.ref for decision in business.decisions.values()}, reason)
 
 
 def _hide_reports(tx: Transaction, body: str, refs: set[str], reason: str) -> None:
@@ -259,9 +344,6 @@ def _mark_with_parts(
     for other in marked:
         inherits = reason is not None and (is_inherited or other is not item)
         tx.update_item(other.id, confidential=reason, inherits_confidentiality=inherits or None)
-    if is_listed(item) and (item.confidential is None) != (reason is None):
-        place_item(tx, item)
-        gather_parts(tx, item.meeting, {part.id for part in list_parts(tx.items(item.meeting), item.id)})
     store_letters(tx, item.meeting)
     for other in marked:
         _record_change(tx, meeting, other, reason)
@@ -277,6 +359,7 @@ def _record_change(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, rea
     tx.log(item.body, "slack:agenda:item-confidential" if reason else "slack:agenda:item-open", data)
     _mark_decisions(tx, item)
     if reason and item.confidential is None:
+        tx.hide_first(item, partial(can_read_item, tx, replace(item, confidential=reason)))
         report_confidential_item(tx, meeting, item.id)
 
 
@@ -291,12 +374,17 @@ def _mark_decisions(tx: Transaction, item: AgendaItem) -> None:
 
 def _mark_decision(tx: Transaction, decision: Decision, reason: str | None) -> None:
     tx.update_decision(decision.id, confidential=reason)
+    was_public = decision.confidential is None
     decision = replace(decision, confidential=reason)
     if reason is not None:
         tx.redraw_all_to(get_body(tx, decision).channel, decision.id)
+        tx.hide_first(decision, partial(can_read_decision, tx, decision))
     if decision.state is DecisionState.CLOSED:
         refresh_result(tx, decision)
-    send_confidential_copies(tx, decision)
+    if decision.state is not DecisionState.WITHDRAWN:
+        send_confidential_copies(tx, decision)
+    if was_public and decision.state is DecisionState.OPEN:
+        report_unconfirmed_deputies(tx, decision)
 
 
 def _mark_later_items(tx: Transaction, item: AgendaItem, reason: str | None, *, is_inherited: bool) -> None:

@@ -38,7 +38,7 @@ from storage.facts import AgendaItem, ItemKind, StandingItem
 from storage.transaction import Transaction
 
 _BARE_FIGURE = "9"
-_INTRODUCES_DECISION = re.compile(r"ratif|cadarnh|:", re.IGNORECASE)
+_RATIFIES = re.compile(r"ratif|cadarnh", re.IGNORECASE)
 _MIN_TITLES = 3
 """Fewer lines than this may stand out by chance. Capitals are also needed on one line in this many."""
 _CLOCK = re.compile(r"\b\d\d?(?:(?:[.:]\d\d)? ?[ap]\.?m|:\d\d)\b")
@@ -194,12 +194,14 @@ def mark_parts(lines: Sequence[AgendaLine], matches: Iterable[Match], section: i
     titles = [] if numbered or not is_plain else _list_titles(lines)
     with_marks = numbered if is_plain else [at for at, line in enumerate(lines) if line.bullet or line.has_number]
     wholes = [line for line in lines if strip_marks(line.label).isdigit()]
-    has_lost_numbers = wholes and all(line.bullet and line.typed == line.title for line in wholes)
+    # A number that Quorate supplied is no evidence that the agenda is numbered.
+    has_lost_numbers = wholes and all(line.typed == line.title for line in wholes)
     marked = []
     family: set[str] = set()
     for at, line in enumerate(lines):
         item = items.get(at)
-        heads = titles or (with_marks if not line.bullet else [] if has_lost_numbers else numbered)
+        is_like_heading = has_lost_numbers and all(bool(line.bullet) == bool(whole.bullet) for whole in wholes)
+        heads = titles or ([] if is_like_heading else numbered if line.bullet else with_marks)
         above = max((head for head in heads if head < at), default=None)
         if line.has_number or line.is_chosen:
             label = line.label
@@ -417,10 +419,21 @@ def _match_mentions(tx: Transaction, matches: Sequence[Match], lines: Sequence[A
             match.line = found[0]
 
 
+def suggest_decisions_line(matches: Sequence[Match], lines: Sequence[AgendaLine], last_title: str) -> int | None:
+    """Return the line that seems to be for ratifications and chair's actions. `last_title` was an earlier one's."""
+    if chosen := next((match for match in matches if match.item and match.item.takes_decisions), None):
+        return chosen.line
+    named = {match.line for match in matches if match.standing or (match.item and is_about_decision(match.item))}
+    others = [at for at in range(len(lines)) if at not in named]
+    same = [at for at in others if last_title and normalise_title(lines[at].title) == normalise_title(last_title)]
+    found = same or [at for at in others if _RATIFIES.search(lines[at].title)]
+    return found[0] if len(found) == 1 else None
+
+
 def _names_decision(line: str, title: str, ref: str) -> bool:
     if _mentions(line, ref) or _normalise_subject(line) == normalise_title(title):
         return True
-    return _mentions(line, title) and _INTRODUCES_DECISION.search(line) is not None
+    return _mentions(line, title) and (":" in line or _RATIFIES.search(line) is not None)
 
 
 def _mentions(line: str, title: str) -> bool:

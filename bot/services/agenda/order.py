@@ -1,4 +1,4 @@
-"""Order and number an agenda: Part I, then Part II, then whatever is not on it.
+"""Order and number an agenda, followed by whatever is not on it. A confidential item keeps the place it is given.
 
 An item keeps its number once people may have seen it. A motion that looks like an election or a co-option is recognised
 here, which only ever leads to an offer.
@@ -64,13 +64,13 @@ def is_listed(item: AgendaItem) -> bool:
     return item.state not in (ItemState.PROPOSED, ItemState.NOT_TAKEN)
 
 
-def list_part(items: Sequence[AgendaItem], item: AgendaItem) -> list[AgendaItem]:
-    """Return the listed items that are in the same part as `item`, in order."""
+def list_group(items: Sequence[AgendaItem], item: AgendaItem) -> list[AgendaItem]:
+    """Return the items that are on the agenda, await agreement or are left off, whichever `item` is, in order."""
     return [other for other in items if _get_group(other) == _get_group(item)]
 
 
 def place_item(tx: Transaction, item: AgendaItem) -> None:
-    """Put an item that has joined or left a part in its usual position there.
+    """Put an item that has joined or left the agenda in its usual position, which for a confidential one is last.
 
     Once the meeting has begun, the business before "Any other business" keeps its numbers.
     """
@@ -88,17 +88,26 @@ def place_item(tx: Transaction, item: AgendaItem) -> None:
         return
     others = sorted((other for other in items if other.id != item.id), key=_get_group)
     position = sum(_get_group(other) <= _get_group(item) for other in others)
+    is_public = is_listed(item) and item.confidential is None
+    position = _find_closed_end(others[:position]) if is_public else position
     opening = [index + 1 for index, other in enumerate(others[:position]) if _is_opening_item(other)]
-    if _is_opening_item(item) and item.confidential is None:
+    if is_public and _is_opening_item(item):
         is_pasted = any(other.title for other in others[:position] if _is_opening_item(other))
         position = _find_opening_place(others[:position], item) if is_pasted else max(opening, default=0)
-    elif (closing := _find_other_business(list_part(others, item))) is not None:
+    elif is_public and (closing := _find_other_business(others[:position])) is not None:
         position = others.index(closing)
     store_order(tx, [*others[:position], item, *others[position:]])
 
 
+def _find_closed_end(items: Sequence[AgendaItem]) -> int:
+    """Return the index at which the confidential business that ends an agenda starts. A part stays with its heading."""
+    listed = {item.id for item in items}
+    closed = list(takewhile(lambda item: item.confidential is not None, reversed(items)))
+    return min((items.index(item) for item in closed if item.heading not in listed), default=len(items))
+
+
 def gather_parts(tx: Transaction, meeting: str, parts: Collection[str]) -> None:
-    """Put the sub-items with these IDs under their headings, unless one is in Part I and the other in Part II."""
+    """Put the sub-items with these IDs under their headings."""
     sitting = tx.sitting(meeting) if parts else None
     if sitting is None or sitting.state not in (SittingState.CALLED, SittingState.SITTING):
         return
@@ -126,10 +135,10 @@ def _is_numbered_after(item: AgendaItem, other: AgendaItem) -> bool:
 
 
 def _find_heading_beside(items: Sequence[AgendaItem], item: AgendaItem) -> AgendaItem | None:
-    """Return a listed item's nearest heading in its own part of the agenda."""
+    """Return a listed item's nearest heading that is on the agenda."""
     if not (item.heading and is_listed(item)):
         return None
-    beside = {other.id: other for other in list_part(items, item)}
+    beside = {other.id: other for other in list_group(items, item)}
     above = list_headings(item.id, {other.id: other.heading for other in items})
     return next((beside[heading] for heading in above if heading in beside), None)
 
@@ -137,7 +146,7 @@ def _find_heading_beside(items: Sequence[AgendaItem], item: AgendaItem) -> Agend
 def list_with_parts(items: Sequence[AgendaItem], item: AgendaItem) -> list[AgendaItem]:
     """Return an item and the sub-items that directly follow it, which move with it."""
     headings = {other.id: other.heading for other in items}
-    following = list_part(items[items.index(item) + 1 :], item)
+    following = list_group(items[items.index(item) + 1 :], item)
     return [item, *takewhile(lambda other: item.id in list_headings(other.id, headings), following)]
 
 
@@ -195,6 +204,9 @@ def arrange_lines(tx: Transaction, meeting: str, pasted: Sequence[str]) -> None:
             fix_heading_number(tx, [item for item in tx.items(meeting) if item.id not in pasted], line)
     items = sorted((item for item in tx.items(meeting) if item.id not in pasted), key=_get_group)
     others = [item for item in items if _get_group(item) == 0]
+    end = _find_closed_end(others)
+    if not any(item.label and not _is_bullet(item) for item in others[end:]):
+        others = others[:end]  # No number says where it belongs, so it stays last.
     is_numbered = any(item.label and not _is_bullet(item) for item in others)
     ordered = _merge_lines(others, lines) if is_numbered else _surround_lines(others, lines)
     store_order(tx, [*ordered, *items[len(others) :]])
@@ -284,7 +296,7 @@ def _find_other_business(part: Sequence[AgendaItem]) -> AgendaItem | None:
 def _place_before_other_business(tx: Transaction, items: Sequence[AgendaItem], item: AgendaItem) -> None:
     """Put a new item before "Any other business", if that ends Part I and has not been finished."""
     others = [other for other in items if other.id != item.id]
-    earlier = [other for other in others if _get_group(other) == 0 and other.place < item.place]
+    earlier = [other for other in others if is_listed(other) and not other.confidential and other.place < item.place]
     if not earlier or (last := earlier[-1]).standing != StandingItem.OTHER_BUSINESS:
         return
     if last.state is ItemState.ACCEPTED:
@@ -292,13 +304,13 @@ def _place_before_other_business(tx: Transaction, items: Sequence[AgendaItem], i
         store_order(tx, [*others[:position], item, *others[position:]])
 
 
-def move_within_part(tx: Transaction, item: AgendaItem, index: int) -> bool:
-    """Move an item, with its sub-items, to a zero-based position in its part. Return whether the order changed.
+def move_to_position(tx: Transaction, item: AgendaItem, index: int) -> bool:
+    """Move an item, with its sub-items, to a zero-based position. Return whether the order changed.
 
     It goes on past another heading's sub-items, so that it never seems to be one of them.
     """
     items = sorted(tx.items(item.meeting), key=_get_group)
-    part, block = list_part(items, item), list_with_parts(items, item)
+    part, block = list_group(items, item), list_with_parts(items, item)
     others = [other for other in part if other not in block]
     own_headings = list_headings(item.id, {other.id: other.heading for other in items})
     headings = {other.heading for other in others}.difference(own_headings)
@@ -325,8 +337,8 @@ def store_order(tx: Transaction, items: Sequence[AgendaItem]) -> bool:
 
 def _get_group(item: AgendaItem) -> int:
     if item.state is ItemState.NOT_TAKEN:
-        return 3
-    return 2 if item.state is ItemState.PROPOSED else int(item.confidential is not None)
+        return 2
+    return int(item.state is ItemState.PROPOSED)
 
 
 def _is_opening_item(item: AgendaItem) -> bool:

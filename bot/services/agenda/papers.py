@@ -1,4 +1,4 @@
-"""Add, upload, remove and send the papers for agenda items, and decide who may read them.
+"""Add, upload and remove the papers for agenda items, send them with the agenda, and decide who may read them.
 
 `find_left_out` alone decides which uploaded PDFs a meeting's pack leaves out.
 """
@@ -19,11 +19,14 @@ from bot.services.agenda.agreement_requests import note_edit, setters
 from bot.services.agenda.items import count_missing, date_links, is_withdrawn, lies_ahead
 from bot.services.agenda.order import is_listed
 from bot.services.checks.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.checks.permissions import PERMISSIONS, Phase, not_met
+from bot.services.checks.permissions import PERMISSIONS, Phase, Role, not_met
 from bot.services.matters.headings import find_motion_scope
+from bot.services.matters.kept_out import lacks_secretary
 from bot.services.participants.confidentiality import (
     can_read_decision,
+    can_read_item,
     can_read_shared_paper,
+    check_not_kept_out,
     is_excluded_from_item,
     is_item_hidden,
     item_told,
@@ -85,10 +88,8 @@ def note_paper_change(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, 
         times = [*(item.papers_withdrawn or "").split(), *[now.isoformat()] * withdrawn]
         tx.update_item(item.id, papers_withdrawn=" ".join(times))
     note_edit(tx, meeting)
-    # Until papers that have a deadline are sent, sending them is a task of its own.
-    if sitting.papers_sent_at or find_papers_deadline(meeting) is None:
-        for person in _choose_senders(tx, meeting, item):
-            tell_at(tx, PAPERS_CHANGED, meeting, person, name_papers_offer(meeting))
+    for person in _choose_senders(tx, meeting, item):
+        tell_at(tx, PAPERS_CHANGED, meeting, person, name_papers_offer(meeting))
 
 
 def _choose_senders(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> list[str]:
@@ -119,18 +120,10 @@ class PaperAdded:
     """Why an uploaded PDF is not in the pack, if it is not."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class SendPapers:
-    """Command to record that the agenda and papers have been sent. It is for those who run the meetings."""
-
-    act: Act
-    meeting: str
-
-
 @service_result
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PapersSent:
-    """`late` is the number of days after the deadline."""
+    """A result that the inbox of a release before 0.9.0 can hold. `late` is the number of days after the deadline."""
 
     meeting: str
     late: int
@@ -140,7 +133,7 @@ class PapersSent:
 class Papers:
     """The status of a meeting's papers. `due` is the local deadline, if the terms set one; `late` is in days.
 
-    `mine` lists the items to which the reader can add papers. `sends` means that the reader can mark them as sent.
+    `mine` lists the items to which the reader can add papers.
     """
 
     due: date | None = None
@@ -148,7 +141,8 @@ class Papers:
     sent_at: datetime | None = None
     late: int = 0
     mine: tuple[str, ...] = ()
-    sends: bool = False
+    are_unsent: bool = False
+    """As in `has_unsent_papers`."""
     due_at: datetime | None = None
     """The end of the day `due`."""
     circulated_at: datetime | None = None
@@ -170,7 +164,7 @@ def load_item_for_papers(tx: Transaction, ident: str) -> tuple[MeetingFacts, Age
     item = tx.item(ident)
     if item is None or meeting is None:
         return refuse_unknown("no-such-meeting-here")
-    finding = unfit_at(tx, "agenda-item", meeting, person)
+    finding = unfit_at(tx, "agenda-item", meeting, person) or check_not_kept_out(tx, item, person)
     if finding is None and not _select_open_to_papers(tx, meeting, (item,), person):
         title = item_told(tx, item, person).title
         finding = not_met(meeting.terms, "not-your-papers", "meeting", title=title)
@@ -206,10 +200,20 @@ def _select_open_to_papers(
     tx: Transaction, meeting: MeetingFacts, items: Iterable[AgendaItem], person: str
 ) -> tuple[str, ...]:
     """Return the IDs of the items to which a person can add a paper."""
-    ahead = [item for item in items if item.kind is ItemKind.MATTER and lies_ahead(item)]
+    ahead = [item for item in items if lies_ahead(item) and can_read_item(tx, item, person)]
     if ahead and person not in tx.officers(meeting.body.id, SECRETARIAT):
-        ahead = [item for item in ahead if item.proposed_by == person]
+        ahead = [item for item in ahead if _is_own_item(tx, meeting, item, person)]
     return tuple(item.id for item in ahead) if ahead and roles_at(tx, meeting, person) else ()
+
+
+def _is_own_item(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, person: str) -> bool:
+    """No one proposes the approval of minutes, so that item is the Chair's.
+
+    One that is kept from every secretary is also that of anyone who may chair.
+    """
+    if item.kind is ItemKind.MINUTES:
+        return Role.CHAIR in roles_at(tx, meeting, person)
+    return item.proposed_by == person or (lacks_secretary(tx, item) and _can_run_meetings(tx, meeting, person))
 
 
 def _can_run_meetings(tx: Transaction, meeting: MeetingFacts, person: str) -> bool:
@@ -217,28 +221,35 @@ def _can_run_meetings(tx: Transaction, meeting: MeetingFacts, person: str) -> bo
     return not roles_at(tx, meeting, person).isdisjoint(PERMISSIONS["item"].roles)
 
 
-def send_papers(tx: Transaction, command: SendPapers) -> PapersSent | Refusal:
-    """Record that the papers are sent, and post them unless that would repeat the agenda. The result says how late."""
-    meeting = load_meeting(tx, command.meeting)
-    if meeting is None:
-        return refuse_unknown("no-such-meeting-here")
-    finding = unfit_at(tx, "agenda-item", meeting, command.act.person) or out_of_phase(meeting, Phase.AHEAD)
-    if finding is None and not _can_run_meetings(tx, meeting, command.act.person):
-        finding = not_met(meeting.terms, "not-running-it", "meeting")
-    if finding is None and meeting.sitting.agenda_agreed_at is None:
-        finding = not_met(meeting.terms, "agenda-not-agreed", "meeting")
-    if finding is None and meeting.sitting.papers_sent_at is not None:
-        finding = not_met(meeting.terms, "papers-sent-already", "meeting")
-    if finding is not None:
-        return refuse_at(tx, "papers", finding, meeting)
-    now = tx.now()
-    meeting = change(tx, meeting, papers_sent_at=now)
-    late = papers_of(tx, meeting, None).late
-    tx.log(meeting.body.id, "slack:agenda:papers-sent", {"meeting": meeting.meeting.id, "late": late})
-    has_papers = any(item.papers or item.uploads for item in tx.items(meeting.meeting.id))
-    if has_papers or meeting.sitting.agenda_edited_at is not None:
-        post_agenda(tx, meeting, now, is_update=not has_papers, with_papers=has_papers)
-    return PapersSent(meeting=meeting.meeting.id, late=late)
+def _has_papers(tx: Transaction, meeting: MeetingFacts) -> bool:
+    return any(item.papers or item.uploads for item in tx.items(meeting.meeting.id) if is_listed(item))
+
+
+def has_unsent_papers(tx: Transaction, meeting: MeetingFacts) -> bool:
+    """Return whether the agenda has gone out, and papers that have a deadline have yet to follow it."""
+    sitting = meeting.sitting
+    is_waiting = sitting.agenda_agreed_at is not None and sitting.papers_sent_at is None
+    is_due = is_waiting and out_of_phase(meeting, Phase.AHEAD) is None and find_papers_deadline(meeting) is not None
+    return is_due and _has_papers(tx, meeting)
+
+
+def circulate_agenda(
+    tx: Transaction, meeting: MeetingFacts, *, is_update: bool = False, agreed_by: tuple[str, ...] = ()
+) -> None:
+    """Send the agenda with whatever papers it has, and record when they first went.
+
+    One that has none leaves them outstanding while there is time, so that the secretary is still reminded.
+    """
+    now, due, has_papers = tx.now(), find_papers_deadline(meeting), _has_papers(tx, meeting)
+    is_first = meeting.sitting.papers_sent_at is None and out_of_phase(meeting, Phase.AHEAD) is None
+    if is_first and due is not None:
+        is_last_chance = not is_update and day_of(now, ZoneInfo(meeting.terms.time_zone)) >= due.on
+        if has_papers or is_last_chance:
+            meeting = change(tx, meeting, papers_sent_at=now)
+            data = {"meeting": meeting.meeting.id, "late": papers_of(tx, meeting, None).late}
+            tx.log(meeting.body.id, "slack:agenda:papers-sent", data)
+    with_papers = has_papers and (not is_update or (is_first and due is not None))
+    post_agenda(tx, meeting, now, is_update=is_update and not with_papers, with_papers=with_papers, agreed_by=agreed_by)
 
 
 def papers_of(tx: Transaction, house: MeetingFacts, reader: str | None) -> Papers:
@@ -246,7 +257,6 @@ def papers_of(tx: Transaction, house: MeetingFacts, reader: str | None) -> Paper
     zone, held_at = ZoneInfo(house.terms.time_zone), house.meeting.held_at
     due = find_papers_deadline(house)
     sent = house.sitting.papers_sent_at
-    can_go = sent is None and house.sitting.agenda_agreed_at is not None and out_of_phase(house, Phase.AHEAD) is None
     return Papers(
         due=None if due is None else due.on,
         clause="" if due is None else due.clause,
@@ -256,7 +266,7 @@ def papers_of(tx: Transaction, house: MeetingFacts, reader: str | None) -> Paper
         over_at=held_at + TOGETHER,
         late=0 if due is None or sent is None else max(0, (day_of(sent, zone) - due.on).days),
         mine=_select_open_to_papers(tx, house, tx.items(house.meeting.id), reader) if reader else (),
-        sends=reader is not None and can_go and due is not None and _can_run_meetings(tx, house, reader),
+        are_unsent=has_unsent_papers(tx, house),
     )
 
 

@@ -16,10 +16,10 @@ from bot.services.agenda.items import (
     is_place_for_minutes,
     lies_ahead,
 )
-from bot.services.agenda.later_business import is_open_by_choice
+from bot.services.agenda.later_business import is_open_by_choice, keep_from
 from bot.services.agenda.line_matching import Match, is_about_decision, list_line_headings, normalise_title
-from bot.services.agenda.order import arrange_lines, gather_parts, is_listed, store_order
-from bot.services.agenda.sub_items import adopt_current_numbering, set_heading, store_pasted_headings
+from bot.services.agenda.order import arrange_lines, is_listed, store_order
+from bot.services.agenda.sub_items import adopt_current_numbering, put_under, store_pasted_headings
 from bot.services.agenda.unfinished_business import (
     add_linked_item,
     find_line_links,
@@ -35,12 +35,11 @@ from bot.services.matters.headings import (
     label_in_order,
     label_items,
     list_headings,
-    list_parts,
     strip_marks,
 )
 from bot.services.participants.meeting_facts import MeetingFacts
 from bot.services.participants.meeting_roles import load_meeting, roles_at
-from storage.facts import Act, AgendaItem, Decision, ItemKind, ItemState, StandingItem
+from storage.facts import Act, AgendaItem, Decision, ItemKind, ItemState, Meeting, StandingItem
 from storage.transaction import Transaction
 
 MAX_ITEMS = 100
@@ -64,21 +63,21 @@ def is_revision(before: Sequence[AgendaItem], lines: Sequence[AgendaLine], paste
 def arrange_revision(
     tx: Transaction, before: Sequence[AgendaItem], lines: Sequence[AgendaLine], pasted: Sequence[str]
 ) -> None:
-    """Order Part I. `before` is the agenda as it was, and `pasted` has the ID of each line's item."""
+    """Order the agenda. `before` is the agenda as it was, and `pasted` has the ID of each line's item."""
     _release_numbers(tx, before, lines, pasted)
     items = tx.items(before[0].meeting)
-    part_one = {item.id: item for item in items if is_listed(item) and item.confidential is None}
+    listed = {item.id: item for item in items if is_listed(item)}
     headings = {item.id: item.heading for item in items}
     headings |= {
         ident: None if at is None else pasted[at] for ident, at in zip(pasted, list_line_headings(lines), strict=True)
     }
-    ordered = [part_one[ident] for ident in pasted if ident in part_one]
+    ordered = [listed[ident] for ident in pasted if ident in listed]
     earlier: set[str] = set()
-    for item in part_one.values():
+    for item in listed.values():
         if item.id not in pasted:
             ordered.insert(_find_place(ordered, item, earlier, headings), item)
         earlier.add(item.id)
-    store_order(tx, [*ordered, *(item for item in items if item.id not in part_one)])
+    store_order(tx, [*ordered, *(item for item in items if item.id not in listed)])
 
 
 def _release_numbers(
@@ -108,7 +107,7 @@ def _find_place(
         siblings = ((at, other) for at, other in enumerate(ordered) if headings[other.id] == item.heading)
         higher = (at for at, other in siblings if key and _get_key(other.label) > key)
         return next(higher, _find_end(ordered, {str(item.heading)}, headings))
-    if item.standing == StandingItem.OTHER_BUSINESS:
+    if item.standing == StandingItem.OTHER_BUSINESS or item.confidential is not None:
         return len(ordered)
     if item.kind is ItemKind.MATTER and not item.label:
         closing = (at for at, other in enumerate(ordered) if other.standing == StandingItem.OTHER_BUSINESS)
@@ -135,11 +134,11 @@ def can_share_line(match: Match) -> bool:
     return match.item is not None and is_about_decision(match.item)
 
 
-def mark_shared(matches: Sequence[Match]) -> list[Match]:
-    """Make a part of each item that can share its line, and does. A line for a standing item is never shared."""
+def mark_shared(matches: Sequence[Match], decisions_line: int | None) -> list[Match]:
+    """Make a part of each item that can share its line and does, or whose line is the one for all such decisions."""
     uses = Counter(match.line for match in matches if match.line is not None)
     standing = {match.line for match in matches if match.standing}
-    shared = {line for line, count in uses.items() if count > 1} - standing
+    shared = ({line for line, count in uses.items() if count > 1} - standing | {decisions_line}) - {None}
     return [replace(match, is_part=match.line in shared and can_share_line(match)) for match in matches]
 
 
@@ -149,13 +148,6 @@ def suggest_shared(matches: Sequence[Match]) -> None:
     for match in filter(can_share_line, matches):
         if match.line is None and match.item and match.item.label == SUB_ITEM:
             match.line = lines.get(match.item.heading or "")
-
-
-def put_under_line(tx: Transaction, item: AgendaItem, heading: AgendaItem) -> None:
-    """Make an item a part of its line's item. A confidential one stays in Part II."""
-    tx.update_item(item.id, label=SUB_ITEM, has_current_numbering=True)
-    set_heading(tx, item, heading)
-    gather_parts(tx, item.meeting, {item.id, *(part.id for part in list_parts(tx.items(item.meeting), item.id))})
 
 
 def clean_agenda(text: str) -> str:
@@ -189,10 +181,13 @@ def enter_lines(
     late: bool,
     matches: Sequence[Match],
     reasons: Mapping[int, str],
+    kept_from: Mapping[int, Collection[str]],
+    decisions_line: int | None,
 ) -> list[AgendaItem]:
     """Return the items that were added. A line in `matches` places its item instead.
 
-    The lines have their parts marked. `reasons` says why each line that goes in Part II does, by its index.
+    The lines have their parts marked. `reasons` has what everyone sees of each confidential line, by its index, and
+    `kept_from` who must not read it. Ratifications and chair's actions go under `decisions_line`.
     """
     if not lines:
         return []
@@ -224,19 +219,25 @@ def enter_lines(
     else:
         has_labels = any(line.label for line in lines)
         moving = (item for item in in_order if has_labels or not item.label)
-        part_one = [item.id for item in moving if is_listed(item) and item.confidential is None]
-        arrange_lines(tx, meeting.meeting.id, part_one)
+        arrange_lines(tx, meeting.meeting.id, [item.id for item in moving if is_listed(item)])
     under = {ident: None if at is None else pasted[at] for ident, at in zip(pasted, headings, strict=True)}
     store_pasted_headings(tx, meeting.meeting.id, under, {pasted[at] for at in _list_kept_parts(lines, placed)})
     for match in matches:
         if match.is_part and match.item and match.line is not None:
-            put_under_line(tx, match.item, in_order[match.line])
+            put_under(tx, match.item, in_order[match.line])
     # After the headings are stored, so that an item does not take along a part that the paste has moved elsewhere.
-    for at in sorted(placed.keys() & reasons.keys()):
-        if (current := tx.item(pasted[at])) and can_move_to_part_two(current):
-            set_confidentiality(tx, meeting, current, reasons[at])
-    _order_part_two(tx, meeting.meeting.id, pasted)
+    _close_items(tx, meeting, {pasted[at]: reasons[at] for at in sorted(placed.keys() & reasons.keys())})
+    for at, people in kept_from.items():
+        keep_from(tx, tx.item(pasted[at]) or in_order[at], people)
+    if decisions_line is not None:
+        choose_item_for_decisions(tx, meeting.meeting.id, pasted[decisions_line])
     return added
+
+
+def _close_items(tx: Transaction, meeting: MeetingFacts, public_titles: Mapping[str, str]) -> None:
+    for ident, title in public_titles.items():
+        if (item := tx.item(ident)) and can_move_to_part_two(item):
+            set_confidentiality(tx, meeting, item, title)
 
 
 def _list_kept_parts(lines: Sequence[AgendaLine], placed: Mapping[int, Match]) -> list[int]:
@@ -260,13 +261,11 @@ def can_move_to_part_two(item: AgendaItem) -> bool:
     return item.confidential is None and item.kind is not ItemKind.DECLARATIONS
 
 
-def _order_part_two(tx: Transaction, meeting: str, pasted: Sequence[str]) -> None:
-    """Put the confidential items that have lines in the order of those lines, in the places that they occupy."""
-    items = tx.items(meeting)
-    part_two = {item.id: item for item in items if item.id in pasted and is_listed(item) and item.confidential}
-    in_order = (part_two[ident] for ident in pasted if ident in part_two)
-    if store_order(tx, [next(in_order) if item.id in part_two else item for item in items]):
-        gather_parts(tx, meeting, {item.id for item in items if item.heading in part_two})
+def choose_item_for_decisions(tx: Transaction, meeting: str, chosen: str) -> None:
+    """Record the ID of the item under which ratifications and chair's actions go from now on, or "" for none."""
+    for item in tx.items(meeting):
+        if bool(item.takes_decisions) != (item.id == chosen):
+            tx.update_item(item.id, takes_decisions=item.id == chosen or None)
 
 
 def _place_item(
@@ -274,11 +273,13 @@ def _place_item(
 ) -> AgendaItem:
     """Give an item its line's number, and any wording that does not amount to renaming business."""
     item = match.item or _enter_standing(tx, meeting, match.standing)
-    title = item.title if match.is_hidden else _choose_title(meeting, item, line)
+    title = item.title if match.is_hidden else _choose_title(tx, meeting, item, line)
     # The line is remembered, so that it is withheld from the notice with the item, and suggested if pasted again.
     former = [known for known in dict.fromkeys((*item.titles, line.title)) if known and known != title]
     label = line.label if sets_numbers else item.label or line.label
     tx.update_item(item.id, title=title, label=label or None, former_titles="\n".join(former) or None)
+    if item.line_titles is not None:
+        tx.update_item(item.id, line_titles="\n".join(dict.fromkeys((*item.titles_in_notice, line.title))))
     if sets_numbers:
         tx.update_item(item.id, has_current_numbering=True)
     number = "" if line.label == SUB_ITEM else line.label
@@ -293,12 +294,12 @@ def _enter_standing(tx: Transaction, meeting: MeetingFacts, name: Standing | Non
     return enter_item(tx, meeting, tx.now(), title="", kind=ItemKind.STANDING, standing=standing.value, automatic=True)
 
 
-def _choose_title(meeting: MeetingFacts, item: AgendaItem, line: AgendaLine) -> str:
+def _choose_title(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, line: AgendaLine) -> str:
     if item.kind is not ItemKind.MATTER:
         return item.title if is_about_decision(item) else line.title
     # A notice is compared with titles exactly, so an item that it names keeps even its case.
     is_restyled = item.title != line.title and normalise_title(item.title) == normalise_title(line.title)
-    return line.title if is_restyled and not is_in_notice(item.title, meeting.sitting.matters) else item.title
+    return line.title if is_restyled and not is_in_notice(tx, meeting, item) else item.title
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -324,6 +325,13 @@ def find_last_agenda(tx: Transaction, query: LastAgendaQuery) -> tuple[AgendaLin
         if facts is not None and can_see(Shown.AGENDA, roles_at(tx, facts, query.act.person)):
             return lines
     return ()
+
+
+def find_last_title_for_decisions(tx: Transaction, meeting: Meeting) -> str:
+    """Return the title of the open item that took ratifications and chair's actions at a recent meeting, or ""."""
+    earlier = [other for other in tx.meetings(meeting.body) if other.held_at < meeting.held_at]
+    items = (item for other in reversed(earlier[-_LOOKED_THROUGH:]) for item in tx.items(other.id))
+    return next((item.title for item in items if item.takes_decisions and item.confidential is None), "")
 
 
 def _list_lines(tx: Transaction, meeting: str) -> tuple[AgendaLine, ...]:

@@ -62,9 +62,9 @@ class Schedule:
         """Return the meetings that are not over."""
         return [entry for entry in self.by_id.values() if entry.ended_at is None]
 
-    def list_receiving(self) -> list[ScheduledMeeting]:
-        """Return the meetings that business can go to automatically."""
-        return [entry for entry in self.list_open() if not entry.is_limited]
+    def list_receiving(self, about: str = "") -> list[ScheduledMeeting]:
+        """Return the meetings that business can go to automatically. `about` is as in `Sitting.not_taken`."""
+        return [entry for entry in self.list_open() if not (entry.is_limited or is_not_taken(entry.sitting, about))]
 
     def list_recent(self) -> list[ScheduledMeeting]:
         """Return the meetings that are not over, and those that may have left business for them."""
@@ -115,6 +115,11 @@ class ComingMeeting:
     @property
     def takes_business(self) -> bool:
         return self.booked is None or not self.booked.is_limited
+
+
+def is_not_taken(sitting: Sitting | None, about: str) -> bool:
+    """Return whether a meeting's write-up left out this due business, which therefore goes to another meeting."""
+    return sitting is not None and about in (sitting.not_taken or "").split()
 
 
 def is_limited(terms: Terms, meeting: Meeting, sitting: Sitting | None) -> bool:

@@ -21,7 +21,7 @@ from bot.services.agenda.order import (
     gather_parts,
     is_listed,
     keep_sent_numbers,
-    list_part,
+    list_group,
     list_with_parts,
     place_item,
     store_letters,
@@ -62,6 +62,13 @@ def set_heading(tx: Transaction, item: AgendaItem, heading: AgendaItem | None) -
     if any(list_interests(tx, above.matter) for above in _map_lineage(tx, heading).values()):
         for part in (tx.item(item.id) or item, *list_parts(tx.items(item.meeting), item.id)):
             apply_to_item(tx, part, announce=False)
+
+
+def put_under(tx: Transaction, item: AgendaItem, heading: AgendaItem) -> None:
+    """Make an item the last part of another, with no number of its own."""
+    tx.update_item(item.id, label=SUB_ITEM, has_current_numbering=True)
+    set_heading(tx, item, heading)
+    gather_parts(tx, item.meeting, {item.id, *(part.id for part in list_parts(tx.items(item.meeting), item.id))})
 
 
 def list_unstored(items: Sequence[AgendaItem]) -> list[tuple[AgendaItem, AgendaItem]]:
@@ -130,9 +137,7 @@ def store_pasted_headings(
         elif item.heading and (item.label or item.heading in pasted):
             _change_heading(tx, item, find_named_heading(tx, item))
     store_headings(tx, meeting)
-    # Part I is already in the order of the lines.
-    confidential = {item.id for item in tx.items(meeting) if item.confidential and item.id in pasted}
-    gather_parts(tx, meeting, {*confidential, *kept})
+    gather_parts(tx, meeting, kept)
 
 
 def can_renumber(tx: Transaction, item: AgendaItem, number: str | None) -> bool:
@@ -251,8 +256,9 @@ def find_extent(items: Sequence[AgendaItem], item_id: str, down_to: str = "") ->
     item = next(item for item in items if item.id == item_id)
     last = list_with_parts(items, item)[-1]
     parts = list_parts(items, item_id)
-    later = list_part(items[items.index(last) + 1 :], item) if is_listed(item) else []
-    following = [other for other in later if other not in parts]
+    later = list_group(items[items.index(last) + 1 :], item) if is_listed(item) else []
+    beside = (other for other in later if (other.confidential is None) == (item.confidential is None))
+    following = [other for other in beside if other not in parts]
     further = list(takewhile(_is_untaken_business, following))
     added = {other.id for line in _cut_after(further, down_to) for other in (line, *list_parts(items, line.id))}
     return Extent(

@@ -18,6 +18,7 @@ from bot.rules.schema.calendar import NoticeForm
 from bot.services.agenda.items import is_in_notice, is_other_business, matters_of, names_matters, not_in_notice
 from bot.services.agenda.order import is_listed
 from bot.services.matters.headings import find_scope, label_items, list_headings
+from bot.services.matters.notices import is_line_taken
 from bot.services.participants.confidentiality import is_item_hidden
 from bot.services.participants.meeting_facts import MeetingFacts, list_agenda_posts
 from bot.services.participants.meeting_roles import days_off, load_meeting, unfit_at
@@ -71,7 +72,7 @@ def map_summoned(tx: Transaction, meeting: MeetingFacts) -> dict[str, Summoned]:
             is_in_doubt = summoned[heading.id] is not Summoned.NO
         else:
             is_in_doubt = not was_sent and not (heading and _is_catch_all(heading))
-        summoned[ident] = _judge_item(meeting, items[ident]) or (Summoned.UNKNOWN if is_in_doubt else Summoned.NO)
+        summoned[ident] = _judge_item(tx, meeting, items[ident]) or (Summoned.UNKNOWN if is_in_doubt else Summoned.NO)
     return summoned
 
 
@@ -81,7 +82,7 @@ def _map_later_parts(tx: Transaction, meeting: MeetingFacts) -> dict[str, Summon
         return {}
     items = {item.id: item for item in tx.items(meeting.meeting.id) if is_listed(item)}
     headings = {item.id: item.heading for item in items.values()}
-    times = _map_notice_times(meeting, items.values())
+    times = _map_notice_times(tx, meeting, items.values())
     answers: dict[bool | None, Summoned] = {True: Summoned.YES}
     if is_limited:
         answers |= {False: Summoned.NO, None: Summoned.UNKNOWN}
@@ -93,13 +94,15 @@ def _map_later_parts(tx: Transaction, meeting: MeetingFacts) -> dict[str, Summon
     return later
 
 
-def _map_notice_times(meeting: MeetingFacts, items: Iterable[AgendaItem]) -> dict[str, datetime]:
+def _map_notice_times(tx: Transaction, meeting: MeetingFacts, items: Iterable[AgendaItem]) -> dict[str, datetime]:
     """Return when members first heard of each item, by ID. "Any other business" is notice of nothing."""
-    named = {*matters_of(meeting.sitting.matters), *lines_typed(meeting.sitting.matters)}
+    notice, agenda = meeting.sitting.matters, tx.items(meeting.meeting.id)
+    titles = {*matters_of(notice), *lines_typed(notice)}
+    named = {item.id for item in agenda if item.title in titles and not is_line_taken(notice, agenda, item)}
     business = (item for item in items if not _is_catch_all(item))
     if names_matters(meeting):
-        business = (item for item in business if item.title in named)
-    times = {item.id: meeting.sitting.called_at if item.title in named else item.notified_at for item in business}
+        business = (item for item in business if item.id in named)
+    times = {item.id: meeting.sitting.called_at if item.id in named else item.notified_at for item in business}
     return {ident: time for ident, time in times.items() if time is not None}
 
 
@@ -107,12 +110,12 @@ def check_motion_notice(tx: Transaction, meeting: MeetingFacts, item: AgendaItem
     """Return why members had too little notice of an item for a motion that needs it, or None."""
     terms, held_at = meeting.terms, meeting.meeting.held_at
     off = days_off(terms, held_at)
-    given = meeting.sitting.called_at if is_in_notice(item.title, meeting.sitting.matters) else item.notified_at
+    given = meeting.sitting.called_at if is_in_notice(tx, meeting, item) else item.notified_at
     error = short_notice(terms, rule, given, held_at, off)
     if error is None or item.on_summons is False:
         return error
     headings = (heading for heading in find_scope(tx, item).headings if heading.meeting == item.meeting)
-    given = min(_map_notice_times(meeting, filter(is_listed, headings)).values(), default=None)
+    given = min(_map_notice_times(tx, meeting, filter(is_listed, headings)).values(), default=None)
     if short_notice(terms, rule, given, held_at, off) is not None:
         return error
     if item.on_summons:
@@ -120,14 +123,14 @@ def check_motion_notice(tx: Transaction, meeting: MeetingFacts, item: AgendaItem
     return error if terms.meetings.summons else replace(error, code="part-notice-unknown", facts={})
 
 
-def _judge_item(meeting: MeetingFacts, item: AgendaItem) -> Summoned | None:
+def _judge_item(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> Summoned | None:
     """Return what the item itself shows, or None if it was only entered after the summons was due."""
     if item.on_summons is not None:
         return Summoned.YES if item.on_summons else Summoned.NO
     if is_other_business(item) or _is_catch_all(item):
         return Summoned.NO
     if names_matters(meeting):
-        return Summoned.YES if is_in_notice(item.title, meeting.sitting.matters) else None
+        return Summoned.YES if is_in_notice(tx, meeting, item) else None
     moments = (item.proposed_at, item.renamed_at, item.notified_at if item.late else None)
     return Summoned.YES if _is_in_time(meeting, max(filter(None, moments))) else None
 
@@ -157,7 +160,7 @@ def check_business_notified(tx: Transaction, meeting: MeetingFacts, item: Agenda
 
 
 def _check_named_in_notice(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> Finding | None:
-    finding = not_in_notice(meeting, item)
+    finding = not_in_notice(tx, meeting, item)
     if finding is None:
         return None
     summoned = _map_later_parts(tx, meeting).get(item.id)

@@ -245,7 +245,9 @@ def plan_referral(tx: Transaction, schedule: Schedule, decision: Decision) -> Mo
     if items:
         return Move()
     closed_at = decision.closed_at or decision.opened_at
-    target = next((entry for entry in schedule.list_receiving() if entry.meeting.held_at > closed_at), None)
+    target = next(
+        (entry for entry in schedule.list_receiving(decision.matter) if entry.meeting.held_at > closed_at), None
+    )
     if target is None or (has_time_to_confirm(tx, decision, target) and _has_confirmer(tx, decision)):
         return Move()
     return Move(to=target.meeting.id, about=decision)
@@ -552,7 +554,7 @@ def _find_next_meeting(
     """
     origin = schedule.by_id[item.meeting]
     cancelled_at = origin.ended_at if origin.state is SittingState.STOOD_DOWN else None
-    for entry in schedule.list_receiving():
+    for entry in schedule.list_receiving(item.matter):
         if _is_too_soon(entry, item) or all(motion and not entry.could_hear_of(motion) for motion in doubted):
             continue
         called_at = entry.sitting.called_at if entry.sitting and entry.sitting.called_by else None

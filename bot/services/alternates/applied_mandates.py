@@ -7,13 +7,23 @@ from datetime import datetime
 from bot.rules.conduct.actors import are_deputies_voteless
 from bot.rules.conduct.votes import find_barring_seat, may_give_proxy
 from bot.rules.facts.record import Capacity, Channel
-from bot.services.alternates.vote_cover import end_nomination, end_proxies, map_endings, nominations_for
+from bot.services.alternates.vote_cover import (
+    ALTERNATE_ACTS,
+    end_nomination,
+    end_proxies,
+    end_proxy,
+    map_endings,
+    nominations_for,
+    proxies_of,
+)
+from bot.services.checks.permissions import check_timing
 from bot.services.interests.suggestions import suggest_to_alternate
 from bot.services.matters.headings import find_motion_scope
 from bot.services.participants.body_roles import may_sit
 from bot.services.participants.cover import (
     MEETING_LENGTH,
     NOT_NEEDED,
+    drop_wider_proxies,
     is_in_force,
     lasts,
     list_cover_at,
@@ -74,6 +84,7 @@ def carry_over(tx: Transaction, decision: Decision, meeting: str | None = None, 
         mandates = [mandate for mandate in mandates if held.id not in mandate.exception_ids]
         mandates += [m for m in list_ended_since(tx, held, tx.sitting(held.id)) if m.kind is MandateKind.PROXY]
         mandates = add_unheld(tx, mandates, held, holders)
+    mandates = drop_wider_proxies(mandates)
     if held is not None and meeting is None:  # How a proxy votes depends on the item, which is not known yet.
         mandates = [mandate for mandate in mandates if mandate.kind is not MandateKind.PROXY]
     _apply_mandates(tx, decision, holders, _instruct(tx, decision, mandates), decision.opened_at, set_aside=set_aside)
@@ -218,13 +229,52 @@ def _join_vote(
     if decision is None or decision.state is not DecisionState.OPEN or (decision.closes_at or now) <= now:
         return
     holders = get_seat_holders(tx, decision, tx.electorate(decision_id))
-    mandates = _carry_cover(tx, decision, reseat_cover(tx, mandates, holders))
+    mandates = _carry_cover(tx, decision, reseat_cover(tx, drop_wider_proxies(mandates), holders))
     needed = [mandate for mandate in mandates if _is_needed(tx, decision, mandate)]
     carried = _apply_mandates(tx, decision, holders, needed, now, renewable=renewable)
     carried += call_named_deputies(tx, decision)
     for mandate in carried:
         if mandate.kind is MandateKind.ALTERNATE:
             suggest_to_alternate(tx, decision, mandate.person, now)
+
+
+def apply_period_proxies(tx: Transaction, vote: Decision) -> None:
+    """Give an open vote between meetings to each member's narrowest proxy for a period, unless other cover has it.
+
+    It takes over from a wider one that has not been cast, and comes back when narrower cover stops.
+    """
+    if not _list_unapplied_proxies(tx, vote):
+        return
+    tx.lock_mandates(vote.body)
+    vote = tx.lock_decision(vote.id, exclusive=True) or vote
+    mandates = _list_unapplied_proxies(tx, vote)
+    for mandate in mandates:
+        for wider in proxies_of(tx, vote, mandate.seat):
+            end_proxy(tx, vote, wider, "replaced")
+    holders = get_seat_holders(tx, vote, tx.electorate(vote.id))
+    _apply_mandates(tx, vote, holders, mandates, tx.now(), renewable=_list_displaced(tx, vote))
+
+
+def _list_unapplied_proxies(tx: Transaction, vote: Decision) -> list[Mandate]:
+    if vote.channel is not Channel.REMOTE or check_timing("proxy", vote, tx.now()) is not None:
+        return []
+    in_force = drop_wider_proxies(list_cover_at(tx, vote.body, tx.now(), MandateKind.PROXY))
+    if not in_force:
+        return []
+    cast, unapplied = {choice.proxy for choice in tx.proxy_votes(vote.id)}, []
+    for mandate in _reseat(tx, vote, in_force):
+        live = proxies_of(tx, vote, mandate.seat)
+        if any(proxy.mandate in (None, mandate.id) or proxy.instruction or proxy.id in cast for proxy in live):
+            continue
+        earlier = {proxy.id for proxy in tx.proxies(vote.id) if proxy.mandate == mandate.id}
+        if _is_needed(tx, vote, mandate) and (not earlier or earlier <= _list_displaced(tx, vote)):
+            unapplied.append(mandate)
+    return unapplied
+
+
+def _list_displaced(tx: Transaction, vote: Decision) -> frozenset[str]:
+    """Return the IDs of the proxies that gave way to narrower cover."""
+    return list_ended_for(tx, vote, "replaced", ALTERNATE_ACTS)
 
 
 def restore_mandates(tx: Transaction, decision: Decision, earlier: Recusals) -> None:
@@ -241,16 +291,14 @@ def restore_mandates(tx: Transaction, decision: Decision, earlier: Recusals) -> 
     if meeting is not None and (held := tx.meeting(meeting)) is not None:
         seated = {elector.seat: elector.person for elector in tx.electorate(decision.id)}
         cover += [m for m in add_unheld(tx, list_meeting_cover(tx, held), held, seated) if not m.person]
+    put_at = date_decision(tx, decision, decision.opened_at)
+    cover = drop_wider_proxies(m for m in cover if (tabled and lasts(m, put_at, meeting)) or lasts(m, now, meeting))
     freed = [
         mandate
         for mandate in _instruct(tx, decision, _reseat(tx, decision, cover))
         if _is_barred(mandate, earlier) or mandate.seat in ruled.for_alternates - earlier.for_alternates
         if tabled is None or mandate.kind is MandateKind.PROXY
-        if (
-            (tabled and lasts(mandate, date_decision(tx, decision, decision.opened_at), meeting))
-            or lasts(mandate, now, meeting)
-        )
-        and _is_needed(tx, decision, mandate)
+        if _is_needed(tx, decision, mandate)
     ]
     if freed:
         holders = get_seat_holders(tx, decision, tx.electorate(decision.id))
@@ -444,8 +492,6 @@ def _apply_proxies(
         if tabled is not None:
             proxy = _add_doubts(tx, decision, proxy, tabled, set_aside=set_aside)
         tx.add(proxy)
-        if proxy.instruction is None:
-            notify(tx, "proxy-ballot", decision, proxy.holder_person, proxy.id, data={"proxy": proxy.id})
         carried.append(mandate)
     return carried
 

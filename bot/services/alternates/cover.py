@@ -9,6 +9,7 @@ from datetime import datetime
 from itertools import groupby
 
 from bot.rules.conduct.actors import are_deputies_voteless
+from bot.rules.decision.quorum_questions import find_named_in_quorum
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel
 from bot.services.alternates.applied_mandates import leave_vote, list_ended_for, rejoin_vote
@@ -86,6 +87,14 @@ class CoverFacts:
     choices: tuple[CoverChoice, ...]
     meetings: tuple[OpenMeeting, ...]
     votes: tuple[Decision, ...]
+    is_named_in_quorum: bool
+    """A proxy then never keeps their named deputy away, because the quorum needs someone in their place."""
+
+    @property
+    def arranged(self) -> list[Mandate]:
+        """The member's own arrangements, to which a named deputy gives way."""
+        own = (cover for cover in self.cover if not cover.called_for)
+        return [cover for cover in own if cover.kind is MandateKind.ALTERNATE or not self.is_named_in_quorum]
 
     def list_choices(self, subjects: Collection[str]) -> list[CoverChoice]:
         return [choice for choice in self.choices if choice.subject in subjects]
@@ -143,6 +152,7 @@ def list_cover_facts(tx: Transaction, body: Body, member: str = "") -> Iterator[
     subjects += [entry.meeting.id for entry in meetings]
     subjects += [get_interest_id(ruling) for entry in meetings for ruling in entry.rulings]
     choices = tx.cover_choices(subjects)
+    named, holders = find_named_in_quorum(tx.terms(body.terms)), tx.holders(body.id)
     for person in sorted(members):
         own = [mandate for mandate in mandates if mandate.given_by == person]
         yield CoverFacts(
@@ -155,6 +165,7 @@ def list_cover_facts(tx: Transaction, body: Body, member: str = "") -> Iterator[
             choices=tuple(choice for choice in choices if choice.member == person),
             meetings=meetings,
             votes=votes,
+            is_named_in_quorum=person in map(holders.get, named),
         )
 
 
@@ -315,7 +326,7 @@ def _choose_for_period(
     at = span.begins_at or facts.now
     absences = [absence for absence in facts.absences if absence.includes(at)]
     linked = {absence.cover for absence in absences}
-    arranged = (cover for cover in facts.cover if not cover.called_for and (cover.begins_at or cover.id in linked))
+    arranged = (cover for cover in facts.arranged if cover.begins_at or cover.id in linked)
     if not absences or any(is_in_force(cover, at) for cover in arranged):
         return None
     wishes = facts.read_period_wishes(absences)
@@ -336,10 +347,10 @@ def _plan_meeting(
         return _set_exception(periods, meeting.id, spanning)
 
     called = [cover for cover in given if cover.called_for]
-    arranged = [cover for cover in given if not cover.called_for]
     entered = list_meeting_choices(facts.choices, meeting.id)
     specific = combine_choices(entered)
-    is_arranged = any(not cover.called_for and lasts(cover, meeting.held_at, meeting.id) for cover in facts.cover)
+    arranged = [cover for cover in given if cover in facts.arranged and not _is_put_in_reserve(cover, specific)]
+    is_arranged = any(lasts(cover, meeting.held_at, meeting.id) for cover in facts.arranged)
     cover = None
     if not arranged and (specific.chosen or not is_arranged):
         current = [*(cover for cover in spanning if cover.called_for), *(called if facts.will_miss(entry) else ())]
@@ -355,6 +366,11 @@ def _plan_meeting(
     has_own_choice = bool(entered) and bool(arranged or specific.is_refused or specific.chosen)
     giving_way = [other for other in spanning if other.called_for or (other.presumed and has_own_choice)]
     return _set_exception(periods, meeting.id, [other for other in giving_way if other != cover])
+
+
+def _is_put_in_reserve(cover: Mandate, wishes: Wishes) -> bool:
+    """Return whether this is a proxy, and its member has since asked for a named deputy as well."""
+    return cover.kind is MandateKind.PROXY and wishes.chosen is not None and wishes.chosen.at > cover.given_at
 
 
 def _set_exception(periods: list[Mandate], subject: str, leaving_out: list[Mandate]) -> list[Mandate]:
@@ -379,7 +395,8 @@ def _plan_items(
     proxies = [cover for cover in facts.cover if cover.begins_at and cover.kind is MandateKind.PROXY]
     whole = [cover for cover in (*remaining, *periods, *proxies) if lasts(cover, meeting.held_at, meeting.id)]
     deputies = {cover.person for cover in whole if cover.kind is MandateKind.ALTERNATE}
-    is_settled = bool(whole) or (facts.will_miss(entry) and facts.read_meeting_wishes(entry).is_refused)
+    is_covered = bool(deputies) or any(cover in facts.arranged for cover in whole)
+    is_settled = is_covered or (facts.will_miss(entry) and facts.read_meeting_wishes(entry).is_refused)
     kept: list[Mandate] = []
     for item in tx.items(meeting.id):
         ruling, current = rulings.get(item.id), [cover for cover in called if cover.item == item.id]
@@ -418,8 +435,9 @@ def _plan_vote(
     nominations = [nomination for seat in seats for nomination in nominations_for(tx, vote, seat)]
     has_proxy = any(proxy.instruction is None for seat in seats for proxy in proxies_of(tx, vote, seat))
     arranged = {nomination.person for nomination in nominations if nomination.mandate is None}
+    is_proxied = has_proxy and not facts.is_named_in_quorum
     giving_way = [
-        cover for cover in called if has_proxy or arranged - {cover.person} or cover.person in wishes.declined
+        cover for cover in called if is_proxied or arranged - {cover.person} or cover.person in wishes.declined
     ]
     is_covered = any(cover not in giving_way and is_in_force(cover, facts.now) for cover in called)
     is_away = bool(wishes.entered_by) or any(is_in_force(cover, facts.now) for cover in called)
@@ -576,7 +594,7 @@ def list_coming_absences(tx: Transaction, facts: CoverFacts) -> list[ComingAbsen
     for absence in facts.absences:
         span = Span(begins_at=absence.begins_at, ends_at=absence.ends_at)
         cover = [mandate for mandate in facts.cover if mandate.begins_at and meet(tx, span_of(mandate), span)]
-        period = _describe(absence.id, span, cover, is_refused=facts.read_period_wishes([absence]).is_refused)
+        period = _describe(facts, absence.id, span, cover, is_refused=facts.read_period_wishes([absence]).is_refused)
         absences.append(replace(period, has_begun=absence.includes(facts.now)))
     for entry in facts.meetings:
         meeting = entry.meeting
@@ -584,16 +602,17 @@ def list_coming_absences(tx: Transaction, facts: CoverFacts) -> list[ComingAbsen
         if entry.is_ahead and facts.member in entry.apologies and is_own:
             span = Span(meeting=meeting.id)
             cover = [m for m in facts.cover if m.is_for_absence and not m.item and meet(tx, span_of(m), span)]
-            absences.append(_describe(meeting.id, span, cover, is_refused=facts.read_meeting_wishes(entry).is_refused))
+            is_refused = facts.read_meeting_wishes(entry).is_refused
+            absences.append(_describe(facts, meeting.id, span, cover, is_refused=is_refused))
     return absences
 
 
-def _describe(subject: str, span: Span, cover: list[Mandate], *, is_refused: bool) -> ComingAbsence:
+def _describe(facts: CoverFacts, subject: str, span: Span, cover: list[Mandate], *, is_refused: bool) -> ComingAbsence:
     return ComingAbsence(
         subject=subject,
         span=span,
         deputies=tuple(dict.fromkeys(mandate.person for mandate in cover if mandate.kind is MandateKind.ALTERNATE)),
-        has_proxy=any(mandate.kind is MandateKind.PROXY for mandate in cover),
+        has_proxy=any(mandate.kind is MandateKind.PROXY for mandate in cover if mandate in facts.arranged),
         is_refused=is_refused,
     )
 

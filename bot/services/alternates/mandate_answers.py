@@ -8,7 +8,7 @@ from bot.rules.terms.parts import Terms
 from bot.services.alternates.applied_mandates import join_open_votes
 from bot.services.alternates.cover import hand_over_cover, record_ending
 from bot.services.alternates.lodged_votes import withdraw_with_proxy
-from bot.services.alternates.mandate_periods import is_cut_short, meet, span_of
+from bot.services.alternates.mandate_periods import is_same_time, span_of
 from bot.services.alternates.mandates import (
     cannot_act,
     cannot_carry,
@@ -102,7 +102,7 @@ def answer_mandate(tx: Transaction, command: AnswerMandate) -> MandateAnswered |
 def _record_answer(tx: Transaction, body: Body, mandate: Mandate, command: AnswerMandate) -> MandateAnswered:
     now = tx.now()
     if command.accept and mandate.kind is MandateKind.PROXY:
-        _end_overlapping(tx, body, mandate)
+        _replace_holder(tx, body, mandate)
     state = OfferState.ACCEPTED if command.accept else OfferState.DECLINED
     tx.update_mandate(mandate.id, state=state, answered_at=now)
     mandate = replace(mandate, state=state, answered_at=now)
@@ -130,7 +130,7 @@ def _record_answer(tx: Transaction, body: Body, mandate: Mandate, command: Answe
 
 def presume_accepted(tx: Transaction, body: Body, mandate: Mandate) -> Mandate:
     """Put a proxy that has votes into effect at once, so that they are not lost if its holder doesn't answer."""
-    _end_overlapping(tx, body, mandate)
+    _replace_holder(tx, body, mandate)
     changes: dict[str, Any] = {"state": OfferState.ACCEPTED, "answered_at": tx.now(), "presumed": True}
     tx.update_mandate(mandate.id, **changes)
     mandate = replace(mandate, **changes)
@@ -184,12 +184,11 @@ def _check_still_valid(tx: Transaction, body: Body, terms: Terms, mandate: Manda
     return cannot_act(tx, body, mandate.seat, mandate.person, span_of(mandate), but=mandate.id)
 
 
-def _end_overlapping(tx: Transaction, body: Body, mandate: Mandate) -> None:
-    """End the seat's other proxies that overlap a newly accepted one."""
+def _replace_holder(tx: Transaction, body: Body, mandate: Mandate) -> None:
+    """End the seat's other proxies for exactly the same time as a newly accepted one. Any that only overlap it stay."""
     for other in tx.mandates(body.id, MandateKind.PROXY):
-        if other.id != mandate.id and other.seat == mandate.seat and meet(tx, span_of(other), span_of(mandate)):
-            why = RENEWED if other.person == mandate.person else "replaced"
-            end(tx, body, other, why, leaves_gap=is_cut_short(tx, span_of(other), span_of(mandate)))
+        if other.id != mandate.id and other.seat == mandate.seat and is_same_time(tx, span_of(other), span_of(mandate)):
+            end(tx, body, other, RENEWED if other.person == mandate.person else "replaced")
 
 
 def _get_rule_name(mandate: Mandate) -> str:

@@ -103,6 +103,13 @@ def is_cut_short(tx: Transaction, old: Span, new: Span) -> bool:
     return begins_later or (new.ends_at is not None and (old.ends_at is None or new.ends_at < old.ends_at))
 
 
+def is_same_time(tx: Transaction, one: Span, other: Span) -> bool:
+    """Return whether two spans are the same meeting, or the same period from now on."""
+    now = tx.now()
+    begin_together = max(one.begins_at or now, now) == max(other.begins_at or now, now)
+    return begin_together and (one.meeting, one.ends_at) == (other.meeting, other.ends_at)
+
+
 def _get_bounds(tx: Transaction, span: Span) -> tuple[datetime | None, datetime | None]:
     """Return a span's start and end. A meeting counts as the instant at which it begins."""
     meeting = tx.meeting(span.meeting) if span.meeting is not None else None

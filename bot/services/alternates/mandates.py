@@ -14,7 +14,6 @@ from bot.services.alternates.applied_mandates import LIMIT, join_open_votes
 from bot.services.alternates.mandate_periods import Span, meet, read_span, span_of
 from bot.services.alternates.messages import (
     find_givers_at_risk,
-    list_cut_short,
     on_record,
     refresh_mandate_messages,
     retire_replaced_requests,
@@ -245,7 +244,7 @@ def _is_another_member(tx: Transaction, body: Body, command: NameAlternate) -> b
 
 
 def give_standing_proxy(tx: Transaction, command: GiveStandingProxy) -> MandateGiven | Refusal | FieldErrors:
-    """Ask a member to hold a proxy for a meeting or a period. Once accepted, it ends any that it overlaps."""
+    """Ask a member to hold a proxy for a meeting or a period. Where two overlap, the narrower applies."""
     body = tx.body(command.body)
     if body is None:
         return refuse_unknown("no-such-body")
@@ -287,8 +286,6 @@ def offer_mandate(
     tell_mandate(tx, "mandate-offer", body, mandate, mandate.person, anew=False, **details)
     refresh_mandate_messages(tx, body, mandate)
     retire_replaced_requests(tx, mandate)
-    if list_cut_short(tx, mandate):  # Whichever form they used, the member is warned and can cancel.
-        tell_mandate(tx, "cover-requested", body, mandate, mandate.given_by)
     request_address_checks(tx, body.id)
     return MandateGiven(mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat, person=mandate.person)
 
@@ -377,7 +374,7 @@ def cannot_carry(tx: Transaction, body: Body, seat: str, holder: str, span: Span
     if any(m.seat == holder for m in overlapping):
         return not_met(terms, "proxy-chain", "proxies", seat=holder)
     carried = [m for m in overlapping if m.state is OfferState.ACCEPTED and m.seat != seat]
-    held_count = sum(m.holder == holder for m in carried)
+    held_count = len({m.seat for m in carried if m.holder == holder})
     finding = may_give_proxy(terms, by=seat, holder=holder, holder_has=held_count)
     return None if finding.met else finding
 
@@ -463,12 +460,11 @@ def end(
     mandate: Mandate,
     why: str,
     *,
-    leaves_gap: bool = False,
     keeps_votes: bool = False,
     is_still_away: bool = False,
 ) -> None:
     """End a mandate and the nominations and proxies that it gave on open decisions, and notify both people."""
-    end_for_later(tx, body, mandate, why, leaves_gap=leaves_gap, keeps_votes=keeps_votes, is_still_away=is_still_away)
+    end_for_later(tx, body, mandate, why, keeps_votes=keeps_votes, is_still_away=is_still_away)
     end_on_open_votes(tx, mandate, why, keeps_votes=keeps_votes)
 
 
@@ -491,14 +487,12 @@ def end_for_later(
     mandate: Mandate,
     why: str,
     *,
-    leaves_gap: bool = False,
     keeps_votes: bool = False,
     is_still_away: bool = False,
 ) -> None:
     """End a mandate for future decisions only, and notify both people.
 
-    `leaves_gap` means that its replacement covers only part of its period. `is_still_away` tells a member who ended
-    it that their absence continues.
+    `is_still_away` tells a member who ended it that their absence continues.
     """
     now = tx.now()
     tx.update_mandate(mandate.id, state=OfferState.ENDED, ended_at=now, why=why)
@@ -510,7 +504,7 @@ def end_for_later(
         recipients = {mandate.person, mandate.given_by} - {""}
     if why == NOT_NEEDED:  # The member's own messages are updated, or say who covers instead.
         recipients = {mandate.person}
-    if why == RENEWED and not leaves_gap:  # The same person still holds it.
+    if why == RENEWED:  # The same person still holds it.
         recipients = set()
     if mandate.state is OfferState.OFFERED:  # The request itself, and the member's copy, will say that it has ended.
         has_copy = tx.posted_at(make_key("cover-requested", mandate.id, tx.act.person)) is not None
@@ -524,7 +518,6 @@ def end_for_later(
             person,
             why=why,
             was=mandate.state.value,
-            leaves_gap=leaves_gap,
             by=tx.act.person,
             keeps_votes=keeps_votes,
             is_still_away=is_still_away,

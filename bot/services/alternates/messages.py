@@ -177,8 +177,8 @@ def told_of(tx: Transaction, body: Body, mandate: Mandate) -> dict[str, object]:
         data["has_other_cover"] = True
     if left_out := list_meetings_left_out(tx, mandate):
         data["left_out"] = " ".join(held_at.isoformat() for held_at in left_out)
-    if cut_short := list_cut_short(tx, mandate):
-        data["cuts_short_until"] = max(other.ends_at for other in cut_short if other.ends_at).isoformat()
+    if data["free"]:
+        data |= _describe_precedence(tx, terms, mandate)
     moments = {
         "held_at": meeting.held_at if meeting else None,
         "begins_at": mandate.begins_at,
@@ -199,16 +199,14 @@ def has_other_cover(tx: Transaction, mandate: Mandate) -> bool:
     return any((other.person, other.given_by) == (mandate.person, mandate.given_by) for other in others)
 
 
-def list_cut_short(tx: Transaction, mandate: Mandate) -> list[Mandate]:
-    """Return the member's proxies for a period that accepting this request would end without fully replacing."""
-    if mandate.kind is not MandateKind.PROXY or mandate.state is not OfferState.OFFERED:
-        return []
-    return [
-        other
-        for other in list_current_cover(tx, mandate.body, MandateKind.PROXY)
-        if other.seat == mandate.seat
-        if is_cut_short(tx, span_of(other), span_of(mandate))
-    ]
+def _describe_precedence(tx: Transaction, terms: Terms, proxy: Mandate) -> dict[str, bool]:
+    """Return the message data that says what other cover could come before a free proxy."""
+    current = list_current_cover(tx, proxy.body, MandateKind.PROXY)
+    others = (other for other in current if other.seat == proxy.seat and other.id != proxy.id)
+    return {
+        "follows_deputy": terms.alternates is not None and not are_deputies_voteless(terms),
+        "has_overlap": any(meet(tx, span_of(other), span_of(proxy)) for other in others),
+    }
 
 
 def _get_name(tx: Transaction, person: str) -> str:

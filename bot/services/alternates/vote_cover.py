@@ -35,6 +35,9 @@ from bot.services.shared_writes.set_aside_votes import (
 from storage.facts import CastBallotFact, Decision, DecisionState, LodgedProxy, Mandate, Nomination, OfferState
 from storage.transaction import Transaction
 
+ALTERNATE_ACTS = "alternate-acts"
+"""The reason stored when a free proxy gives way to a deputy for that one vote."""
+
 
 def nominations_for(tx: Transaction, decision: Decision, seat: str) -> tuple[Nomination, ...]:
     """Return a seat's offered or accepted nominations on a decision."""
@@ -223,7 +226,7 @@ def record_answer(tx: Transaction, decision: Decision, nomination: Nomination, *
     if not accept or nomination.seat not in apply_deputy_limit(tx, decision):
         notify(tx, "alternate-answered", decision, nomination.nominated_by, about, data=data)
     if accept:
-        end_free_proxies(tx, decision, nomination.seat, "alternate-acts")
+        end_free_proxies(tx, decision, nomination.seat, ALTERNATE_ACTS)
         notify(tx, "alternate-answered", decision, nomination.person, nomination.id, data=data)
         suggest_to_alternate(tx, decision, nomination.person, tx.now())
     else:
@@ -275,9 +278,8 @@ def restore_proxies(tx: Transaction, decision: Decision, seats: Collection[str])
         tx.answer_proxy(restored.id, state, tx.now())
         data = {"proxy": restored.id, "grantor": proxy.grantor}
         tx.log(decision.body, "slack:proxy:restored", data, decision=decision.id)
-        if not is_own_vote and (state is OfferState.OFFERED or not has_vote):
-            kind = "proxy-offer" if state is OfferState.OFFERED else "proxy-ballot"
-            notify_each_time(tx, kind, decision, proxy.holder_person, proxy.id, data={"proxy": proxy.id})
+        if not is_own_vote and state is OfferState.OFFERED:
+            notify_each_time(tx, "proxy-offer", decision, proxy.holder_person, proxy.id, data={"proxy": proxy.id})
 
 
 def _overrule_deputy(tx: Transaction, decision: Decision, vote: CastBallotFact, proxy: LodgedProxy) -> bool:

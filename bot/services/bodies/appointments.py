@@ -259,10 +259,10 @@ def is_unchanged_office(tx: Transaction, command: Appoint, succession: Successio
 
 def _change_offices(tx: Transaction, body: Body) -> tuple[Appointment, ...]:
     """Apply and announce the changes of office that are due, and return the appointments that were made."""
-    members = set(tx.holders(body.id).values())
+    members, changed_at = set(tx.holders(body.id).values()), tx.now()
     changes = apply_elections(tx, body)
     if changes.elected:
-        apply_departures(tx, body)
+        apply_departures(tx, body, changed_at)
     _announce_offices(tx, body, changes, members)
     return (*changes.elected, *_move_offices(tx, body))
 
@@ -394,7 +394,8 @@ def list_replaced_officers(tx: Transaction, command: Appoint) -> tuple[Appointme
 def start_appointment(tx: Transaction, body: Body, command: Appoint) -> Appointed:
     """Record an appointment that has been checked, and is not a change of office."""
     terms, (kind, _, name) = tx.terms(body.terms), command.place.partition(":")
-    place, day = Place(body=body.id, kind=PlaceKind(kind), name=name), today(tx.now(), terms)
+    changed_at = tx.now()
+    place, day = Place(body=body.id, kind=PlaceKind(kind), name=name), today(changed_at, terms)
     since = _find_first_day(tx, body, command, place)
     coming = since > day
     if not coming and place.kind is not PlaceKind.OFFICE:
@@ -403,7 +404,7 @@ def start_appointment(tx: Transaction, body: Body, command: Appoint) -> Appointe
                 leave_from(tx, terms, before, since, "succeeded")
             else:
                 leave(tx, before, "succeeded")
-            tell_ended(tx, body, terms, before, since)
+            tell_ended(tx, body, terms, before, since, is_backdated=since < day)
     agreed = clean_text(command.agreed, lines=True)
     term = Term(since=since, until=command.until, agreed=agreed)
     replaced = list_replaced_officers(tx, command)
@@ -411,8 +412,10 @@ def start_appointment(tx: Transaction, body: Body, command: Appoint) -> Appointe
     data = {"appointment": appointment.id, "kind": place.kind.value, "place": place.name, "person": appointment.person}
     data |= {"since": since, "until": command.until, "agreed": tx.text(agreed)}
     tx.log(body.id, "slack:appointment:made", data)
+    if place.kind is PlaceKind.SEAT and command.until and command.until < day:  # This is a late departure too.
+        leave_from(tx, terms, appointment, _add_days(command.until, 1), "term-over")
     if not coming:
-        apply_departures(tx, body)
+        apply_departures(tx, body, changed_at)
     tell_appointed(tx, body, terms, appointment)
     for before in replaced:
         if not before.until or before.until >= since:
@@ -459,8 +462,9 @@ def _end_from(
     """End an appointment now, or set its last day if `since` is still to come, and announce it."""
     terms = tx.terms(body.terms)
     if is_backdated:
+        changed_at = tx.now()
         leave_from(tx, terms, appointment, since, agreed)
-        apply_departures(tx, body)
+        apply_departures(tx, body, changed_at)
     elif since <= today(tx.now(), terms):
         leave(tx, appointment, agreed)
     else:
@@ -468,7 +472,7 @@ def _end_from(
         tx.limit_appointment(appointment.id, until, agreed, tx.act.person)
         data = {"appointment": appointment.id, "until": until, "agreed": tx.text(agreed)}
         tx.log(body.id, "slack:appointment:limited", data)
-    tell_ended(tx, body, terms, appointment, since)
+    tell_ended(tx, body, terms, appointment, since, is_backdated=is_backdated)
 
 
 def wrong_in(tx: Transaction, command: Appoint | EndAppointment) -> FieldErrors | Refusal | None:
@@ -695,9 +699,17 @@ def _describe_two_roles(tx: Transaction, terms: Terms, post: Appointment) -> dic
     return {"counts_as": terms.seat(first).shown_title, "has_choice": post.person in map_rival_seats(terms, holders)}
 
 
-def tell_ended(tx: Transaction, body: Body, terms: Terms, one: Appointment, since: str) -> None:
-    """Announce the end of an appointment to the person leaving and to the channel."""
+def tell_ended(
+    tx: Transaction, body: Body, terms: Terms, one: Appointment, since: str, *, is_backdated: bool = False
+) -> None:
+    """Announce the end of an appointment to the person leaving and to the channel.
+
+    Their last day is the one before `since`, unless they are leaving at this moment.
+    """
+    has_left = since <= today(tx.now(), terms)
+    last_day = since if has_left and not is_backdated else _add_days(since, -1)
     data = {**_describe_appointment(body, terms, one), "by": tx.act.person, "since": since}
+    data |= {"last_day": last_day, "has_left": has_left}
     notify_about_body(tx, "appointment-over", body, one.person, one.id, data=data)
     notify_channel(tx, "members-changed", body, f"{one.id}:ended", {**data, "ended": True})
 
@@ -705,6 +717,7 @@ def tell_ended(tx: Transaction, body: Body, terms: Terms, one: Appointment, sinc
 def tell_role_removed(tx: Transaction, body: Body, before: Terms, appointment: Appointment, by: str) -> None:
     """Tell someone that new terms, which `by` entered, have ended their appointment today."""
     data = {**_describe_appointment(body, before, appointment), "by": by, "since": today(tx.now(), before)}
+    data |= {"last_day": data["since"], "has_left": True}
     # They may already have been told of a later last day, under the appointment's own ID.
     notify_about_body(tx, "appointment-over", body, appointment.person, f"{appointment.id}:removed", data=data)
 

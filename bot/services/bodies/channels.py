@@ -84,6 +84,8 @@ class Undelivered:
     decision: str | None
     why: str
     number: str = ""
+    is_exposed: bool = False
+    """It is in Slack with words that must be hidden, and can be neither edited nor deleted."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -155,7 +157,7 @@ def undelivered(tx: Transaction, command: Undelivered) -> bool:
     Return False if there is no one to alert. A message that is not about a single body is reported in each of the
     recipient's bodies.
     """
-    if has_trait(command.kind, Sending.ALERT):
+    if has_trait(command.kind, Sending.ALERT) and not command.is_exposed:
         return False
     body = tx.body(command.body) if command.body else None
     if body is None:
@@ -167,7 +169,7 @@ def undelivered(tx: Transaction, command: Undelivered) -> bool:
     if not in_channel and command.to == tx.previous_channel_id(body.id):
         return False  # It was in flight when the ID changed, and is already queued again for the new one.
     is_unreachable = command.kind != RECALL and command.why in (_WHY if in_channel else _NOBODY)
-    if not is_unreachable or (command.to[0] in "CG" and not in_channel):
+    if command.is_exposed or not is_unreachable or (command.to[0] in "CG" and not in_channel):
         _alert_message(tx, body, command)
     elif not in_channel:
         return _alert_unreachable(tx, body, command.to)
@@ -228,12 +230,16 @@ def _alert_channel(tx: Transaction, body: Body, why: str) -> None:
 
 
 def _alert_message(tx: Transaction, body: Body, command: Undelivered) -> None:
-    """Alert officers to an undeliverable message, at most once a day for each type and reason."""
+    """Alert officers to an undeliverable message, at most once a day for each type and reason.
+
+    Someone has to remove exposed words by hand, so there is an alert for each conversation that has them.
+    """
     terms = tx.terms(body.terms)
     data = {**describe_body(body, terms), "to": command.to, "code": command.why, "number": command.number}
     data |= {"is_recall": True} if command.kind == RECALL else {}
+    data |= {"is_exposed": True} if command.is_exposed else {}
     tx.log(body.id, "slack:message:undelivered", {"kind": command.kind, "why": command.why, "number": command.number})
-    about = f"{body.id}:{command.kind}:{command.why}:{today(tx.now(), terms)}"
+    about = f"{body.id}:{command.to if command.is_exposed else command.kind}:{command.why}:{today(tx.now(), terms)}"
     tell_those_in_charge(tx, "message-alert", body, about, data)
 
 

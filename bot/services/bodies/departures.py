@@ -1,4 +1,4 @@
-"""End a leaver's deputies and proxies, and correct open votes and meetings if the departure was entered late.
+"""End a leaver's deputies and proxies, and review votes and meetings if the departure was entered late.
 
 A vote's electorate is frozen, so a late departure is stored beside it, and `tx.electorate` allows for that.
 """
@@ -15,6 +15,7 @@ from bot.services.alternates.mandates import record_choice
 from bot.services.alternates.messages import refresh_mandate_messages, tell_mandate
 from bot.services.alternates.stand_ins import end_leavers_stand_in
 from bot.services.alternates.vote_cover import end_choices_of, end_nomination, end_proxy
+from bot.services.bodies.departures_after_close import review_closed_results
 from bot.services.corrections.confirming import (
     end_correction,
     enter_corrections,
@@ -191,8 +192,8 @@ def _end_nominations(tx: Transaction, decision: Decision, person: str, seats: se
 # What that meeting has already decided is counted again as a correction, so a changed result waits for a second person.
 
 
-def apply_departures(tx: Transaction, body: Body) -> None:
-    """Call this after a change of members. It is safe to repeat. The caller must lock the body."""
+def apply_departures(tx: Transaction, body: Body, changed_at: datetime) -> None:
+    """Call this after a change of members that began at `changed_at`. The caller must lock the body."""
     if not any(post.member_until and post.ended_by for post in tx.appointments(body.id)):
         return
     zone, sitting = ZoneInfo(tx.terms(body.terms).time_zone), tx.sitting_now(body.id)
@@ -206,6 +207,7 @@ def apply_departures(tx: Transaction, body: Body) -> None:
         holders = held_at_meeting(tx, meeting.meeting, meeting.terms, min(held_at, began_at) - JUST_AFTER)
         departures = list_departures(tx, body.id, zone, holders, start=held_at, entered_from=began_at)
         _apply_to_meeting(tx, meeting, tuple(row for row in departures if row.is_before))
+    review_closed_results(tx, body, changed_at)
 
 
 def _apply_to_meeting(tx: Transaction, meeting: MeetingFacts, departures: tuple[Departure, ...]) -> None:

@@ -1,6 +1,6 @@
 """Preview and erase words, an uploaded paper or a person who has left.
 
-The audit log says who did it and why, and still verifies. A preview shows no one text that they may not read.
+The audit log says who did it and why, and still verifies. It neither finds nor changes what its user may not read.
 """
 
 import hashlib
@@ -12,6 +12,7 @@ from datetime import datetime
 
 from bot.documents.model import Paper
 from bot.documents.model.kept import said_in, unpacked
+from bot.documents.model.sheets import Book
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.papers import (
     GONE,
@@ -21,6 +22,7 @@ from bot.services.agenda.papers import (
     list_items_with,
     note_paper_change,
 )
+from bot.services.bodies.erasure_scope import build_scope, find_scope, list_searchers
 from bot.services.bodies.profiles import unlink_account
 from bot.services.checks.fields import (
     REASON_LIMIT,
@@ -35,14 +37,17 @@ from bot.services.checks.permissions import check_role
 from bot.services.decisions.editing import record_changed_papers, tell_of_change
 from bot.services.minutes.stored import Erasure, erase_from_minutes, erase_from_paper, find_in_minutes
 from bot.services.participants.body_roles import bodies_for, get_officer_roles, has_active_part
+from bot.services.participants.confidentiality import is_item_hidden
 from bot.services.participants.meeting_roles import load_meeting
 from bot.services.results.earlier_matters import can_read
-from bot.services.shared_writes.files import recall_erased_files, recall_erased_paper
+from bot.services.shared_writes.files import recall_erased_files, recall_erased_paper, recall_files_with
 from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
 from storage.facts import Act, Body, Decision, DecisionState
 from storage.facts.between import SentUp
 from storage.facts.uploads import Upload
+from storage.proof.erasing import Erased
 from storage.proof.matching import ELLIPSIS, Phrase, list_json_text
+from storage.proof.scope import Scope
 from storage.proof.searching import Cell, Plan, Target
 from storage.proof.text_columns import COPIES
 from storage.queries.inbox import service_result
@@ -123,6 +128,8 @@ class Remains:
     `papers` means that there are uploaded papers, which are not searched. `parent` means that a report took the words
     to a parent committee's agenda, which only its own officers can change.
     """
+    searchers: tuple[str, ...] | None = None
+    """The names of the other officers who can search what its user may not read. None if an administrator asked."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -137,12 +144,18 @@ class ErasurePreview:
     token: str
 
 
-def list_places(tx: Transaction, plan: Plan, minutes: Mapping[str, set[str]], papers: int) -> tuple[Place, ...]:
-    """Group the changes by type, decision and meeting. Those in other bodies are only counted."""
+def list_places(
+    tx: Transaction, plan: Plan, minutes: Mapping[str, set[str]], papers: Mapping[str, list[str]]
+) -> tuple[Place, ...]:
+    """Group the changes by type, decision and meeting. Those in other bodies are only counted.
+
+    A copy doesn't always say what it is a copy of, so it is left out if it could be of something that is hidden.
+    """
     target = plan.target
+    uncounted = {"", *target.scope.partly_hidden} if tx.act.person else set()
     counts: Counter[tuple[str, str, str]] = Counter({("name", "", ""): 1} if target.all_names else {})
     excerpts: dict[tuple[str, str, str], str] = {}
-    for cell in (cell for cell in plan.cells if cell.table not in COPIES):
+    for cell in (cell for cell in plan.cells if cell.table not in COPIES and (cell.body or not tx.act.person)):
         if cell.body not in ("", target.body):
             counts["elsewhere", "", ""] += 1
             continue
@@ -158,9 +171,10 @@ def list_places(tx: Transaction, plan: Plan, minutes: Mapping[str, set[str]], pa
         counts.update(
             ("minutes", "", meeting) if body == target.body else ("elsewhere", "", "") for meeting in sorted(meetings)
         )
-    counts["document", "", ""] = papers
-    if not +counts and (plan.cells or plan.marks):
-        counts["copy", "", ""] = len(plan.cells) + sum(map(len, plan.marks.values()))
+    counts["document", "", ""] = sum(len(trees) for body, trees in papers.items() if body not in uncounted)
+    if not +counts:
+        logged = sum(len(marks) for body, marks in plan.marks.items() if body or not tx.act.person)
+        counts["copy", "", ""] = sum(cell.body not in uncounted for cell in plan.cells) + logged
     places = (_make_place(tx, group, count, excerpts.get(group, "")) for group, count in counts.items() if count)
     return tuple(sorted(places, key=lambda place: (place.kind != "name", not place.excerpt)))
 
@@ -172,7 +186,7 @@ def _make_place(tx: Transaction, group: tuple[str, str, str], count: int, excerp
 
 
 def _can_read(tx: Transaction, cell: Cell) -> bool:
-    """Return whether the acting person may read a cell. On a terminal, nothing confidential is readable."""
+    """A terminal searches everything, but shows nothing confidential."""
     subjects = (tx.decision(cell.decision) if cell.decision else None, tx.item(cell.item) if cell.item else None)
     return all(can_read(tx, subject, tx.act.person) for subject in subjects if subject is not None)
 
@@ -191,7 +205,9 @@ def list_remains(tx: Transaction, body: Body, plan: Plan) -> Remains:
     terms = "\0".join((body.name, *list_json_text(tx.terms_as_written(body.terms))))
     names = "\0".join(person.name for person in tx.everybody() if person.id != target.person)
     has_uploads = any(tx.uploads(other.id) for other in (tx.bodies() if target.person else (body,)))
-    items = (tx.item(sent.item) for sent in tx.all(SentUp, body=body.id) if sent.item)
+    items = (
+        tx.item(sent.item) for sent in tx.all(SentUp, body=body.id) if _is_searched_in_parent(tx, sent, target.scope)
+    )
     is_in_parent = any(target.words.is_in(f"{item.title}\0{item.words}") for item in items if item is not None)
     places = {
         "terms": wanted.is_in(terms),
@@ -204,7 +220,13 @@ def list_remains(tx: Transaction, body: Body, plan: Plan) -> Remains:
         similar=plan.similar,
         other_interests=plan.other_interests,
         fixed=tuple(where for where, stays in places.items() if stays),
+        searchers=list_searchers(tx, body, target.scope) if tx.act.person else None,
     )
+
+
+def _is_searched_in_parent(tx: Transaction, sent: SentUp, scope: Scope) -> bool:
+    person = tx.act.person
+    return bool(sent.item) and sent.id not in scope.hidden and not (person and is_item_hidden(tx, sent.item, person))
 
 
 def make_token(request: tuple[str, ...], plan: Plan) -> str:
@@ -231,6 +253,9 @@ class Erase:
     instead: str
     is_repeat: bool = False
     """A restore is repeating an erasure. It was checked then, and the backup may still have the person as a member."""
+    hidden: tuple[str, ...] = ()
+    partly_hidden: tuple[str, ...] = ()
+    """These are the IDs of a repeated erasure's first `Scope`."""
     token: str = ""
     """The token of the preview that was confirmed. If the preview would now differ, nothing is erased."""
 
@@ -289,17 +314,28 @@ def erase(tx: Transaction, command: Erase) -> WordsErased | FieldErrors | Refusa
     renamed = {cell.row["id"] for cell in prepared.plan.cells if cell.table == "uploads"}
     for ident in sorted({body.id, *erased.bodies, *prepared.papers}):
         recall_erased_files(tx, ident, renamed)
+    target = prepared.plan.target
+    if body.id in target.scope.partly_hidden:  # A document that was not searched may have the readable words too.
+        recall_files_with(tx, body.id, [*target.words.texts, *target.names.texts])
 
     places = sum(place.count for place in preview.places)
-    data = {"reason": tx.text(prepared.reason), "person": command.person or None}
+    _log_erasure(tx, prepared, erased, places)
+    return WordsErased(body=body.id, places=places, remains=preview.remains, zone=preview.zone)
+
+
+def _log_erasure(tx: Transaction, prepared: _Prepared, erased: Erased, places: int) -> None:
+    """The scope is logged, so that a restore can repeat the erasure within it."""
+    target = prepared.plan.target
+    data: dict[str, object] = {"reason": tx.text(prepared.reason), "person": target.person or None}
     event = f"{'slack' if tx.act.person else 'terminal'}:{ERASED}"
     for decision in sorted(erased.decisions):
-        tx.log(body.id, event, data, decision=decision)
-    tx.log(body.id, event, {**data, "places": places, "meetings": sorted(erased.meetings)})
+        tx.log(target.body, event, data, decision=decision)
+    if target.scope.hidden:
+        data |= {"hidden": sorted(target.scope.hidden), "partly_hidden": sorted(target.scope.partly_hidden)}
+    tx.log(target.body, event, {**data, "places": places, "meetings": sorted(erased.meetings)})
     # Each body's own log must account for its missing texts. A new event also expires the body's cached tasks.
-    for other in sorted({*erased.bodies, *prepared.papers} - {body.id}):
-        tx.log(other, "system:record:name-erased", {"person": command.person or None, "by_body": body.id})
-    return WordsErased(body=body.id, places=places, remains=preview.remains, zone=preview.zone)
+    for other in sorted({*erased.bodies, *prepared.papers} - {target.body}):
+        tx.log(other, "system:record:name-erased", {"person": target.person or None, "by_body": target.body})
 
 
 def check_authority(tx: Transaction, body: Body) -> Finding | None:
@@ -311,7 +347,11 @@ def _prepare(tx: Transaction, body: Body, command: Erase) -> _Prepared | FieldEr
     words, reason = clean_text(command.words, lines=True), clean_text(command.reason)
     if not command.is_repeat and (errors := _check_fields(tx, words, command.person, reason)) is not None:
         return errors
-    target = tx.describe_target(body.id, words, command.person, command.instead)
+    if command.is_repeat:
+        scope = build_scope(tx, command.hidden, command.partly_hidden)
+    else:
+        scope = find_scope(tx, tx.bodies() if command.person else [body], tx.act.person)
+    target = tx.describe_target(body.id, words, command.person, command.instead, scope)
     if target.names.is_in(reason):
         if tx.act.person:
             return FieldErrors(errors={"reason": entry_error(code="erase-repeated")})
@@ -321,21 +361,28 @@ def _prepare(tx: Transaction, body: Body, command: Erase) -> _Prepared | FieldEr
 
     plan = tx.plan_erasure(target)
     erasures = _list_erasures(tx, target, words)
-    papers = {ident: trees for ident, erasure in erasures.items() if (trees := _find_papers(tx, ident, erasure))}
+    papers = {ident: trees for ident, erasure in erasures.items() if (trees := _find_papers(tx, ident, erasure, scope))}
     minutes = {ident: find_in_minutes(tx, ident, erasure) for ident, erasure in erasures.items()}
-    places = list_places(tx, plan, minutes, sum(map(len, papers.values())))
+    places = list_places(tx, plan, minutes, papers)
+    remains = list_remains(tx, body, plan)
     if not places:
-        code = entry_error(code="erase-only-in-log") if plan.log_entries else entry_error(code="erase-nothing")
-        return FieldErrors(errors={"words": code})
+        return FieldErrors(errors={"words": _explain_no_match(remains)})
     preview = ErasurePreview(
         body=body.id,
         body_name=body.name,
         zone=tx.terms(body.terms).time_zone,
         places=places,
-        remains=list_remains(tx, body, plan),
+        remains=remains,
         token=make_token((body.id, words, command.person, reason), plan),
     )
     return _Prepared(preview=preview, plan=plan, reason=reason, papers=papers, minutes=erasures)
+
+
+def _explain_no_match(remains: Remains) -> Finding:
+    is_limited, searchers = remains.searchers is not None, remains.searchers or ()
+    if remains.log_entries:
+        return entry_error(code="erase-only-in-log", is_limited=is_limited, searchers=searchers)
+    return entry_error(code="erase-nothing", is_limited=is_limited, searchers=searchers)
 
 
 def _list_erasures(tx: Transaction, target: Target, words: str) -> dict[str, Erasure]:
@@ -346,12 +393,13 @@ def _list_erasures(tx: Transaction, target: Target, words: str) -> dict[str, Era
         person=target.person,
         name=known.name if known and known.name in target.all_names.texts else "",
         full_names=tuple(target.names.texts),
+        hidden=target.scope.hidden,
     )
     others = {other.id: name for other in tx.bodies()} if known else {}
     return others | {target.body: replace(name, words=words, interests=True)}
 
 
-def _find_papers(tx: Transaction, body: str, erasure: Erasure) -> list[str]:
+def _find_papers(tx: Transaction, body: str, erasure: Erasure, scope: Scope) -> list[str]:
     """Return the commitments to the issued documents that contain any of the text. These are deleted whole."""
     known = tx.person(erasure.person) if erasure.person else None
     trees = []
@@ -359,12 +407,19 @@ def _find_papers(tx: Transaction, body: str, erasure: Erasure) -> list[str]:
         if (stored := tx.text_of(tree)) is None:
             continue
         paper = unpacked(stored)
+        if body in scope.partly_hidden and _may_be_confidential(paper):
+            continue
         name = tx.name_at(known, paper.at) if known else ""
         phrase = Phrase(erasure.words, *erasure.full_names, "" if name.startswith("[") else name)
         # Stored minutes keep a name from before their own date, and a layout may split words into paragraphs.
         if phrase.is_in(said_in(paper)) or (isinstance(paper, Paper) and erase_from_paper(paper, erasure) != paper):
             trees.append(tree)
     return trees
+
+
+def _may_be_confidential(document: Paper | Book) -> bool:
+    """A workbook's marking is only part of its title."""
+    return isinstance(document, Book) or bool(document.marking)
 
 
 def _check_fields(tx: Transaction, words: str, person: str, reason: str) -> FieldErrors | None:

@@ -1,4 +1,4 @@
-"""A body's publishing setting. Nothing is published until its Chair or a secretary turns it on."""
+"""What leaves Quorate for good: a body's public site, and files in its emails. Each is off until it is turned on."""
 
 from dataclasses import dataclass, replace
 
@@ -50,6 +50,13 @@ def set_public(tx: Transaction, command: SetPublic) -> PublicSet | Refusal:
         if command.public:
             announce_publishing(tx, replace(body, public=True))
     return PublicSet(body=body.id, public=command.public)
+
+
+def change_attaching(tx: Transaction, body: Body, *, attaches_files: bool) -> None:
+    """Start or stop attaching open papers and minutes to a body's emails. The caller checks permission."""
+    if body.attaches_files != attaches_files:
+        tx.update(Body, body.id, attaches_files=attaches_files)
+        tx.log(body.id, "slack:attaching:set", {"attaches_files": attaches_files})
 
 
 def to_publish(tx: Transaction, query: PublicQuery) -> tuple[Body, ...]:

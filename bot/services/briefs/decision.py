@@ -42,6 +42,7 @@ from bot.services.results.voters import (
     find_seats_over_limit,
     find_seats_voted_elsewhere,
     find_voteless_present,
+    owing,
 )
 from bot.services.results.withdrawals import Withdrawal
 from bot.services.shared_writes.confirmations import HeldResult, WaitingEntry
@@ -139,6 +140,8 @@ class SeatBrief:
     """Its member gained a seat during the vote, and has cast their one vote in the other."""
     awaits_alternate: bool = False
     """Its member may not vote, and an alternate who is free of the conflict still may."""
+    by_deputy: bool = False
+    """A deputy answered for the seat or, if no one has yet, is the person who is asked to."""
     proxied: bool = False
     """The vote is open, and one that counts has been cast for this seat by proxy."""
     on_web: bool = False
@@ -189,6 +192,14 @@ class Replaced:
     ref: str
     title: str
     halted: bool
+    id: str = ""
+    amount_pence: int | None = None
+    """Its cost, unless it is confidential."""
+    is_spending: bool = False
+    is_put_again: bool = False
+    """It was rescinded, and a new vote on it has since started or been carried."""
+    revived: tuple[tuple[str, int | None], ...] = ()
+    """The reference and cost of each decision that the signatory's refusal would bring back."""
     disputed: bool = False
     in_force: bool = False
     """The earlier decision is carried, and neither this one nor another has replaced it."""
@@ -407,6 +418,7 @@ class DecisionBrief:
             is_delegated=terms.is_urgent_delegated,
             is_spending=bool(self.amount_pence)
             or (terms.classes[self.decision.judged_as].financial and not self.decision.rescinds),
+            is_rescission=bool(self.decision.rescinds),
             is_unauthorised=self.spending is not None and self.spending.is_unauthorised,
             is_declined=self.signature is not None and not self.signature.signed,
             needs_approval=bool(self.approvals),
@@ -478,6 +490,18 @@ class RegisterLine:
         return derive_status(self.decision.current_state, self.outcome, self.dispute, self.conditions)
 
 
+def _find_deputised(facts: DecisionFacts, terms: Terms) -> set[str]:
+    if facts.room is not None:
+        return set(facts.room.sent)
+    if not facts.alternates:
+        return set()
+    voters = dict(owing(terms, facts))
+    if facts.consenting:
+        voters |= {seat: answer.person for seat, answer in facts.consensus.items()}
+    voters |= {ballot.seat: ballot.cast_by for ballot in facts.ballots}
+    return {seat for seat, deputy in facts.alternates.items() if voters.get(seat) == deputy}
+
+
 def _list_seats_without_votes(facts: DecisionFacts, terms: Terms) -> list[SeatBrief]:
     # A former member's interest says nothing about a seat that was vacant from the start.
     vacant = {seat for seat, successor in map_reseated(facts.departures).items() if successor is None}
@@ -490,6 +514,7 @@ def _list_seats_without_votes(facts: DecisionFacts, terms: Terms) -> list[SeatBr
     over_limit = find_seats_over_limit(terms, facts) if is_open else frozenset()
     voteless = find_voteless_present(terms, facts) - proxied - instructed
     voted_elsewhere = find_seats_voted_elsewhere(facts)
+    deputised = _find_deputised(facts, terms)
     awaiting_alternate = facts.ruled.for_alternates - responded - vacant
     return [
         SeatBrief(
@@ -498,6 +523,7 @@ def _list_seats_without_votes(facts: DecisionFacts, terms: Terms) -> list[SeatBr
             person=people[seat.id],
             alternate=alternates.get(seat.id),
             answered=seat.id in responded,
+            by_deputy=seat.id in deputised,
             proxied=seat.id in proxied,
             in_count=seat.id in facts.count_voters,
             recused=seat.id in barred,

@@ -26,7 +26,14 @@ from bot.services.briefs.decision import (
     seat_briefs,
 )
 from bot.services.briefs.interest_notes import list_interest_notes
-from bot.services.briefs.readers import ReaderBrief, add_correcting, add_extending, add_register_matches, reader_on
+from bot.services.briefs.readers import (
+    ReaderBrief,
+    add_correcting,
+    add_ending,
+    add_extending,
+    add_register_matches,
+    reader_on,
+)
 from bot.services.briefs.redacted import decision_shown
 from bot.services.checks.fields import with_own_currency
 from bot.services.conflicts.declaring_and_ruling import list_changeable_rulings
@@ -40,17 +47,25 @@ from bot.services.ledger.spending import EVERYONE, find_report_options, find_spe
 from bot.services.matters.interests import find_recorder, is_mistaken_entry
 from bot.services.participants.attendance import map_deputies_at, map_members_at
 from bot.services.participants.confidentiality import to_everybody
+from bot.services.participants.decision_roles import SECRETARIAT
 from bot.services.participants.meeting_facts import date_decision, date_ratification
 from bot.services.participants.meeting_roles import find_officer_started_for
 from bot.services.participants.presiding import Presider, presider, presiding_over
 from bot.services.participants.seats import map_successors
 from bot.services.results.checkpoints import words_at_close
 from bot.services.results.denials import ratified_since, read_endings
-from bot.services.results.disputes import can_rescind, dispute_of, list_replaced, list_successors
-from bot.services.results.facts import DecisionFacts, get_body
+from bot.services.results.disputes import (
+    can_rescind,
+    dispute_of,
+    is_in_force,
+    list_replaced,
+    list_revived_by_refusal,
+    list_successors,
+)
+from bot.services.results.facts import DecisionFacts, get_body, is_spending
 from bot.services.results.how_reached import NOTHING_UNUSUAL, HowReached, find_proposer, read_how_reached
 from bot.services.results.meeting_records import find_waiting_answer
-from bot.services.results.outcomes import approvals_missing, find_rescinded, outcome_now
+from bot.services.results.outcomes import approvals_missing, find_rescinded, list_versions, outcome_now
 from bot.services.results.periods import Periods, closes_when_all_vote, is_in_last_wait, is_urgent, periods_of
 from bot.services.results.ratification_meetings import may_be_asked
 from bot.services.results.ratification_votes import count_refusal
@@ -311,9 +326,7 @@ def _describe_replaced(tx: Transaction, decision: Decision) -> Replaced | None:
     if earlier is None:
         return None
     if (original := find_rescinded(tx, decision)) is not None:
-        successors, title = list_successors(tx, original), to_everybody(original).title
-        is_ended, in_force = any(later.rescinds for later in successors), not successors and can_rescind(tx, original)
-        return Replaced(ref=original.ref, title=title, halted=is_ended, in_force=in_force)
+        return _describe_rescinded(tx, decision, original)
     announced = earlier.outcome if earlier.withdrawn_at is None else None
     follows = announced is not None and (announced.result is Result.CARRIED or bool(announced.waiting_for))
     commitments = list_commitments(tx, [earlier])
@@ -326,6 +339,7 @@ def _describe_replaced(tx: Transaction, decision: Decision) -> Replaced | None:
     halted = follows and not refused and decision.id in {later.id for later in list_successors(tx, earlier)}
     title, disputed = to_everybody(earlier).title, led_to_dispute(tx, earlier.id)
     in_force = read_status(tx, earlier).state in IN_FORCE
+    revived = list_revived_by_refusal(tx, decision) if halted and tx.signature(decision.id) is None else ()
     return Replaced(
         ref=earlier.ref,
         title=title,
@@ -334,7 +348,29 @@ def _describe_replaced(tx: Transaction, decision: Decision) -> Replaced | None:
         in_force=in_force,
         committed=committed,
         others=tuple(version.ref for version in replaced[1:]),
+        id=earlier.id,
+        amount_pence=_get_public_cost(tx, earlier),
+        revived=tuple((version.ref, _get_public_cost(tx, version)) for version in revived),
     )
+
+
+def _describe_rescinded(tx: Transaction, rescission: Decision, original: Decision) -> Replaced:
+    successors = list_successors(tx, original)
+    later = (row for row in list_versions(tx, original) if row.opened_at > rescission.opened_at and not row.rescinds)
+    return Replaced(
+        id=original.id,
+        ref=original.ref,
+        title=to_everybody(original).title,
+        halted=any(successor.rescinds for successor in successors),
+        in_force=not successors and can_rescind(tx, original),
+        amount_pence=_get_public_cost(tx, original),
+        is_spending=original.confidential is None and is_spending(tx, original),
+        is_put_again=any(row.state is DecisionState.OPEN or is_in_force(tx, row) for row in later),
+    )
+
+
+def _get_public_cost(tx: Transaction, decision: Decision) -> int | None:
+    return with_cost(tx, decision).amount_pence if decision.confidential is None else None
 
 
 def _describe_casting(tx: Transaction, facts: DecisionFacts, outcome: Outcome | None, now: datetime) -> CastingBrief:
@@ -442,7 +478,8 @@ def _describe_reader(
     brief = add_register_matches(tx, facts, brief, presiding.person if presiding else None)
     is_open = facts.decision.state is DecisionState.OPEN
     adds_papers = is_open and check_may_change_papers(tx, facts.decision, terms, reader) is None
-    return add_extending(tx, facts, terms, replace(brief, adds_papers=adds_papers))
+    brief = add_ending(tx, facts, terms, replace(brief, adds_papers=adds_papers))
+    return add_extending(tx, facts, terms, brief)
 
 
 def _build_outlook(facts: DecisionFacts, terms: Terms, now: datetime, *, certainty: bool) -> Outlook:
@@ -508,6 +545,8 @@ def _load_names(
     acted += [who for conflict in facts.conflicts for who in (conflict.ruled_by, conflict.recorded_by) if who]
     if facts.decision.state is not DecisionState.OPEN:
         acted += filter(None, (find_recorder(tx, conflict, facts.decision.matter) for conflict in facts.conflicts))
+    else:
+        acted += tx.officers(facts.decision.body, SECRETARIAT)  # A refusal names one who acts for an absent Chair.
     acted += [nomination.person for nomination in facts.nominations]
     acted += [*facts.alternates.values(), *(proxy.holder_person for proxy in facts.proxies)]
     acted += signing.unsigned.people if signing.unsigned else signing.signatories

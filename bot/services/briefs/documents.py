@@ -15,6 +15,7 @@ from bot.services.briefs.papers import (
     ReportBrief,
     VotePapersQuery,
     add_open_actions,
+    find_minutes_file,
     list_enclosures,
     list_uploads,
     may_read,
@@ -26,6 +27,7 @@ from bot.services.briefs.stored_minutes import FileBrief, FileQuery, read_file_d
 from bot.services.checks.permissions import Role, check_role, not_met
 from bot.services.checks.visibility import Readers, Shown
 from bot.services.minutes.copies import copying_of
+from bot.services.minutes.minutes import APPROVED_ALREADY
 from bot.services.participants.batch_reads import read_bodies
 from bot.services.participants.body_roles import bodies_for, body_asked, roles_in
 from bot.services.participants.meeting_facts import MeetingQuery
@@ -75,6 +77,7 @@ class Document(StrEnum):
 
 
 OF_A_MEETING = frozenset({Document.AGENDA, Document.PACK, Document.MINUTES, Document.NOTE})
+WITH_PART_ONE = frozenset({Document.DECISIONS, Document.LOG})
 OF_REGISTERS = (Document.REGISTERS, *(Document(register.value) for register in Register))
 """The workbook of all registers, and each register on its own."""
 
@@ -100,6 +103,10 @@ class DocumentQuery:
     owed: bool = False
     part_two: bool = False
     """For a meeting's document, whether to include the confidential items that the reader may read."""
+    part_one: bool = False
+    """For a log in `WITH_PART_ONE`, whether to leave out all confidential business, so that it can be forwarded."""
+    is_for_editing: bool = False
+    """For minutes, whether to give Part I with nothing that can go out of date, to be edited and uploaded."""
 
 
 type About = MeetingBrief | NoticeBrief | ReportBrief | FinancialLog | Registers | EvidenceBrief | Asked
@@ -118,6 +125,9 @@ class DocumentBrief:
     """The latest checkpoint of the body's audit log. Its verification code ties the document to the log."""
     part_two: bool = False
     """Whether the document includes confidential items. It doesn't if the reader may read none of them."""
+    part_one: bool = False
+    """Whether it is the version of a log that has no confidential business."""
+    is_for_editing: bool = False
     enclosures: tuple[Enclosure, ...] = ()
     """The documents that a pack contains."""
     uploads: tuple[ItemPaper, ...] = ()
@@ -133,7 +143,9 @@ class DocumentBrief:
         """Whether the document has confidential words, which no message or title in Slack may repeat."""
         if isinstance(self.about, FinancialLog | Registers | NoticeBrief | EvidenceBrief):
             return self.about.is_confidential
-        return self.part_two
+        if self.document is Document.PAPER:
+            return not all(paper.is_open for paper in self.uploads)
+        return self.part_two or (self.minutes_file is not None and self.minutes_file.is_suspended)
 
     @property
     def minutes_file(self) -> FileBrief | None:
@@ -161,8 +173,9 @@ def _load_upload(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refus
     found = meeting_uploads(tx, MeetingQuery(act=query.act, meeting=meeting, reader=query.act.person))
     if found is None or not query.act.person:
         return GONE
-    brief, papers = found[0], tuple(paper for paper in found[1] if [paper.item, paper.upload.id] == wanted)
-    day = brief.meeting.held_at.astimezone(ZoneInfo(brief.terms.time_zone)).date().isoformat()
+    brief = found[0]
+    papers = tuple(paper for paper in found[1] if [paper.item, paper.upload.id] == wanted and not paper.minutes_of)
+    day = _format_day(brief)
     result = DocumentBrief(document=query.document, body=brief.body, day=day, about=brief, readers=query.readers)
     return replace(result, uploads=papers) if papers else GONE
 
@@ -190,7 +203,10 @@ def _load_for_body(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Ref
     asked = _build_context(tx, query, body)
     if not _can_have(tx, query, asked):
         return Refusal(finding=_make_finding(code="file-not-for-you"))
-    return _load_allowed(tx, query, asked)
+    if not (query.part_one and query.document in WITH_PART_ONE):
+        return _load_allowed(tx, query, asked)
+    brief = _load_allowed(tx, query, replace(asked, reader=""))
+    return brief if isinstance(brief, Refusal) else replace(brief, part_one=True)
 
 
 def _load_allowed(tx: Transaction, query: DocumentQuery, asked: Asked) -> DocumentBrief | Refusal:
@@ -295,14 +311,15 @@ def _load_for_meeting(tx: Transaction, query: DocumentQuery) -> DocumentBrief | 
     brief, obstacles = found
     if finding := obstacles[query.document]:
         return Refusal(finding=finding)
+    if query.is_for_editing:
+        return _load_for_editing(tx, brief)
     if query.readers is not Readers.MEMBERS:
         if query.readers is Readers.PUBLIC and brief.sitting.minutes is not MinutesState.APPROVED:
             return Refusal(finding=_make_finding(code="file-not-for-you"))
         brief = told_outside(tx, _build_context(tx, query, brief.body), brief)
     elif not query.part_two:
         brief = told_to(tx, brief, "")
-    day = brief.meeting.held_at.astimezone(ZoneInfo(brief.terms.time_zone)).date().isoformat()
-    part_two = query.part_two and brief.has_part_two
+    part_two = query.part_two and has_part_two(query.document, brief)
     if query.document is Document.MINUTES:
         reader = person if person and query.part_two and query.readers is Readers.MEMBERS else ""
         brief = with_stored_minutes(tx, brief, reader, query.readers)
@@ -315,13 +332,45 @@ def _load_for_meeting(tx: Transaction, query: DocumentQuery) -> DocumentBrief | 
     return DocumentBrief(
         document=query.document,
         body=brief.body,
-        day=day,
+        day=_format_day(brief),
         about=brief,
         readers=query.readers,
         part_two=part_two,
         enclosures=enclosures,
         uploads=(*_find_enclosed_files(tx, query, enclosures), *_find_uploads(tx, query, brief)),
     )
+
+
+def _format_day(brief: MeetingBrief) -> str:
+    return brief.meeting.held_at.astimezone(ZoneInfo(brief.terms.time_zone)).date().isoformat()
+
+
+def _load_for_editing(tx: Transaction, brief: MeetingBrief) -> DocumentBrief | Refusal:
+    if Shown.NOTES not in brief.shown:
+        return Refusal(finding=_make_finding(code="file-not-for-you"))
+    if brief.sitting.has_approved_minutes:
+        return Refusal(finding=APPROVED_ALREADY)
+    about = replace(told_to(tx, brief, ""), stored=None, file=None)
+    return DocumentBrief(
+        document=Document.MINUTES,
+        body=brief.body,
+        day=_format_day(brief),
+        about=about,
+        readers=Readers.MEMBERS,
+        is_for_editing=True,
+    )
+
+
+def build_paper_query(act: Act, meeting: str, paper: ItemPaper) -> DocumentQuery:
+    """Ask for one of a meeting's papers. A file of minutes stays a document of the meeting that it records."""
+    if paper.minutes_of:
+        return DocumentQuery(act=act, document=Document.MINUTES, about=paper.minutes_of)
+    return DocumentQuery(act=act, document=Document.PAPER, about=f"{meeting} {paper.item} {paper.upload.id}")
+
+
+def has_part_two(document: Document, brief: MeetingBrief) -> bool:
+    """Return whether the reader's fullest copy of one of a meeting's documents has a Part II."""
+    return brief.has_part_two_minutes if document is Document.MINUTES else brief.has_part_two
 
 
 def _find_uploads(tx: Transaction, query: DocumentQuery, brief: MeetingBrief) -> tuple[ItemPaper, ...]:
@@ -336,12 +385,13 @@ def _find_uploads(tx: Transaction, query: DocumentQuery, brief: MeetingBrief) ->
 
 
 def _find_enclosed_files(tx: Transaction, query: DocumentQuery, enclosures: tuple[Enclosure, ...]) -> list[ItemPaper]:
-    """Return the secretary's own PDFs of the enclosed minutes. A Word file can't join a pack."""
+    """Return the secretary's own files of the enclosed minutes. Only a PDF can join the pack."""
     papers: dict[str, ItemPaper] = {}
     for enclosure in enclosures:
-        file = enclosure.document.file if isinstance(enclosure.document, MeetingBrief) else None
-        if file and file.upload and file.upload.pages and read_file_data(tx, FileQuery(act=query.act, file=file)):
-            papers.setdefault(file.upload.id, ItemPaper(item=enclosure.item, upload=file.upload, is_open=True))
+        minutes = enclosure.document
+        if isinstance(minutes, MeetingBrief) and minutes.file and (paper := find_minutes_file(enclosure.item, minutes)):
+            is_intact = not paper.is_in_pack or read_file_data(tx, FileQuery(act=query.act, file=minutes.file))
+            papers |= {paper.upload.id: paper} if is_intact and paper.upload.id not in papers else {}
     return list(papers.values())
 
 
@@ -364,7 +414,9 @@ def check_meeting_documents(
     Being in the channel doesn't count, because a file is requested in a form and rendered when it is delivered.
     """
     brief = meeting_brief(tx, MeetingQuery(act=act, meeting=meeting, reader=None if owed else act.person, owed=owed))
-    return None if brief is None else (brief, {kind: _find_obstacle(kind, brief) for kind in OF_A_MEETING})
+    if brief is None or brief.meeting.earlier:  # Only its date is known, so any document would be invented.
+        return None
+    return (brief, {kind: _find_obstacle(kind, brief) for kind in OF_A_MEETING})
 
 
 def _find_obstacle(document: Document, brief: MeetingBrief) -> Finding | None:

@@ -22,11 +22,10 @@ from bot.services.briefs.meeting import MeetingBrief, told_to
 from bot.services.briefs.redacted import decision_shown
 from bot.services.checks.visibility import Readers, Shown, redact, reveal
 from bot.services.interests.publication import is_publishable
-from bot.services.ledger.budgets import budgets_of, funding_of
-from bot.services.ledger.spending import THE_RECORD
+from bot.services.ledger.budgets import funding_of
 from bot.services.matters.interests import get_interest_id
 from bot.services.minutes.stored import Source
-from bot.services.participants.confidentiality import can_read_decision, is_item_hidden, privy
+from bot.services.participants.confidentiality import can_read_decision, is_item_hidden, list_kept_from, privy
 from bot.services.participants.meeting_roles import list_current_deputies, load_meeting, map_meeting_deputies
 from bot.services.registers.scope import Asked, names_told
 from bot.services.results.how_reached import is_recorded_vote
@@ -179,10 +178,9 @@ def list_editions(tx: Transaction, whole: MeetingBrief) -> list[EditionBrief]:
         editions.append(replace(part_one, readers=readers, brief=told_outside(tx, asked, whole)))
     if (part_one.items, part_one.decisions) == (items, _list_ids(decisions)):
         return editions
-    # Part II's balances count the confidential decisions of other meetings too, so access to those matters.
+    # An earlier release's Part II has balances, which count the confidential decisions of other meetings too.
     if counted := {decision.id for budget in whole.budgets for decision in budget.left_out}:
         decisions += filter(None, map(tx.decision, counted))
-        whole = replace(whole, reader_budgets=budgets_of(tx, whole.body, whole.sitting.closed_at, THE_RECORD))
     everything = replace(
         part_one, part_two=True, brief=whole, source=whole, items=items, decisions=_list_ids(decisions)
     )
@@ -190,7 +188,7 @@ def list_editions(tx: Transaction, whole: MeetingBrief) -> list[EditionBrief]:
     narrowed = (_narrow(tx, whole, person, decisions) for person in people)
     for edition in (everything, *narrowed):
         is_new = all((edition.items, edition.decisions) != (listed.items, listed.decisions) for listed in editions)
-        if is_new and (edition is everything or edition.brief.has_part_two):
+        if is_new and (edition is everything or edition.brief.has_part_two_minutes):
             editions.append(edition)
     return editions
 
@@ -227,24 +225,31 @@ def list_items(whole: MeetingBrief) -> tuple[str, ...]:
 
 
 def list_decisions(whole: MeetingBrief) -> list[Decision]:
-    """List the decisions that a meeting's agenda put, ratified or noted, each once."""
-    put = [put.decision for entry in whole.items for put in entry.put]
-    decisions = (*put, *(entry.about for entry in whole.items if entry.about is not None))
+    """List the decisions that a meeting's minutes describe, each once."""
+    decisions = (*list_agenda_decisions(whole), *(entry.decision for entry in whole.minuted.stopped))
     return list({decision.id: decision for decision in decisions}.values())
+
+
+def list_agenda_decisions(whole: MeetingBrief) -> list[Decision]:
+    """List the decisions that a meeting's agenda put, ratified or noted."""
+    put = [put.decision for entry in whole.items for put in entry.put]
+    return [*put, *(entry.about for entry in whole.items if entry.about is not None)]
 
 
 def _list_special_readers(
     tx: Transaction, meeting: str, items: Iterable[str], decisions: Iterable[Decision]
 ) -> list[str]:
-    """List who may read only some confidential matters: deputies, and those who brought one or declared an interest."""
+    """List who may read only part of Part II: deputies, and those who brought, declared in or are kept from some."""
     facts = load_meeting(tx, meeting, lock=False)
     people = {*list_current_deputies(tx, facts.body.id), *map_meeting_deputies(tx, facts)} if facts else set()
     for item in filter(None, map(tx.item, items)):
         if item.confidential is not None:
             people |= {item.proposed_by, *(entry.declared_by for entry in tx.matter_conflicts(item.matter))}
+            people |= list_kept_from(tx, item)
     for decision in decisions:
         if decision.confidential is not None:
             people |= {decision.opened_by, *(entry.declared_by for entry in tx.matter_conflicts(decision.matter))}
+            people |= list_kept_from(tx, decision)
     return sorted(people - {""})
 
 

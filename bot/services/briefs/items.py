@@ -15,7 +15,7 @@ from bot.rules.facts.record import Choice
 from bot.rules.terms.interests import NOT_DESCRIBED
 from bot.rules.terms.parts import Terms
 from bot.rules.terms.titles import titled
-from bot.services.agenda.items import is_withdrawn, not_in_notice
+from bot.services.agenda.items import is_withdrawn, lies_ahead, not_in_notice
 from bot.services.agenda.summons import Summoned, map_summoned
 from bot.services.briefs.decision import Via, list_proxied_seats, seat_briefs
 from bot.services.checks.visibility import WITHHELD
@@ -23,6 +23,7 @@ from bot.services.conflicts.subjects import DECIDED
 from bot.services.ledger.budgets import BudgetBrief, FundingBrief, funding_of
 from bot.services.ledger.spending import SpendingStatus, find_spending_status
 from bot.services.matters.interests import get_interest_id, list_item_interests, omit_corrected
+from bot.services.matters.notices import has_confidential_line
 from bot.services.meetings.quorum import TooFew, find_lost_quorum, out_of_reach_now, quorum_on, quorum_on_item
 from bot.services.meetings.running import list_nameable
 from bot.services.participants.attendance import load_attendance
@@ -43,6 +44,7 @@ from bot.services.results.meeting_records import (
     Settlement,
     find_approval,
     find_entry,
+    has_minutes_file,
     is_waiting,
     list_settlements,
     was_reached,
@@ -184,6 +186,8 @@ class ItemBrief:
     minutes_approved: bool = False
     is_approval_void: bool = False
     """A correction has shown that the meeting had no quorum when it approved them."""
+    has_minutes_file: bool = False
+    """Those minutes are the secretary's own file, and this meeting has yet to take them."""
     minutes_fixed: bool = False
     """Those minutes were approved by the time that this item's meeting closed."""
     open_corrections: int = 0
@@ -471,7 +475,7 @@ def items_of(tx: Transaction, house: MeetingFacts, *, with_hands: bool = True) -
         put.setdefault(tabled.item, []).append(_load_motion(tx, house, tabled, decision, with_hands=with_hands))
     received = {sent.item: sent for sent in tx.sent_here(house.body.id) if sent.item}
     guests, declared = tx.invitations(house.meeting.id), omit_corrected(tx, tx.item_conflicts(house.meeting.id))
-    # An item that moved or no longer applies is kept only for the messages that were sent about it.
+    # An item that moved or no longer applies is kept only for the messages that were sent about it, such as the notice.
     referred_to = {guest.item for guest in guests} | {entry.item for entry in declared if entry.ruling is None}
     summoned = map_summoned(tx, house)
     former_members = _find_former_members(tx, house, {entry.declared_by for entry in declared})
@@ -481,7 +485,9 @@ def items_of(tx: Transaction, house: MeetingFacts, *, with_hands: bool = True) -
             invited=tuple(guest.person for guest in guests if guest.item == item.id),
             declared=tuple(entry for entry in declared if entry.item == item.id),
             former_members=former_members,
-            unnamed=not_in_notice(house, item) if item.kind is ItemKind.MATTER and item.id not in summoned else None,
+            unnamed=not_in_notice(tx, house, item)
+            if item.kind is ItemKind.MATTER and item.id not in summoned
+            else None,
             summoned=summoned.get(item.id),
             asks=received[item.id].asks.value if item.id in received else "",
             report=received.get(item.id),
@@ -490,7 +496,7 @@ def items_of(tx: Transaction, house: MeetingFacts, *, with_hands: bool = True) -
             **_describe_recusals(tx, house, item),
         )
         for item in tx.items(house.meeting.id)
-        if not is_withdrawn(item) or item.id in referred_to
+        if not is_withdrawn(item) or item.id in referred_to or has_confidential_line(house.sitting.matters, item)
     )
 
 
@@ -648,6 +654,7 @@ def _describe_minutes_item(tx: Transaction, item: AgendaItem, put: tuple[PutBrie
         put=put,
         minutes_of=tx.meeting(item.decision),
         minutes_sent=earlier is None or earlier.minutes is not MinutesState.NONE,
+        has_minutes_file=lies_ahead(item) and has_minutes_file(tx, item.body, item.decision),
         minutes_approved=approval is not None and not approval.is_waiting,
         minutes_outside=approval is not None and approval.is_outside,
         minutes_fixed=earlier is not None and earlier.minutes is MinutesState.APPROVED,
@@ -664,6 +671,7 @@ def _describe_minutes_item(tx: Transaction, item: AgendaItem, put: tuple[PutBrie
 def _find_dispute_time(tx: Transaction, decision: Decision) -> datetime | None:
     times = [denial.at for denial in tx.denials(decision.id)]
     times += [vote.objected_at for vote in tx.recorded_votes(decision.id) if vote.objected_at is not None]
+    times += [row.entered_at for row in decision.later_departures or ()]
     replaced = (later.closed_at or later.opened_at for later in opened_again(tx, decision))
     return min((*times, *replaced), default=None)
 

@@ -40,7 +40,7 @@ from bot.services.checks.permissions import Role
 from bot.services.checks.visibility import Readers, Shown, can_see
 from bot.services.corrections.screen import Correcting
 from bot.services.ledger.budgets import BudgetBrief, budgets_of, offer_motion_budgets
-from bot.services.ledger.spending import is_restated
+from bot.services.ledger.stopped_spending import list_stopped_spending
 from bot.services.matters.headings import Label, find_followed_heading, label_items
 from bot.services.meetings.quorum import out_of_reach, quorum_at
 from bot.services.meetings.rescheduling import agreed_to_stand_down
@@ -48,7 +48,7 @@ from bot.services.meetings.same_matter import list_replaceable
 from bot.services.minutes.minutes import DraftToApprove
 from bot.services.participants.attendance import Attendance, Business, build_attendance, load_attendance_list, not_sent
 from bot.services.participants.batch_reads import read_meeting
-from bot.services.participants.confidentiality import decision_told
+from bot.services.participants.confidentiality import can_read_decision, decision_told
 from bot.services.participants.cover import find_away
 from bot.services.participants.decision_roles import THERE
 from bot.services.participants.meeting_facts import (
@@ -199,10 +199,8 @@ class MeetingBrief:
     """The parts of the meeting that the reader may see. The rest is left out."""
     budgets: tuple[BudgetBrief, ...] = ()
     """The budgets at the close, or now. They count nothing confidential, so are the same for every reader."""
-    are_budgets_restated: bool = False
-    """A correction since the close has changed spending that `budgets` counts."""
     reader_budgets: tuple[BudgetBrief, ...] = ()
-    """The same with the confidential spending that the reader may read. Empty if `budgets` leaves nothing out."""
+    """The same with the confidential spending that the reader may read, if there is any and the meeting is open."""
     officers_deputies: Mapping[str, str] = field(default_factory=dict)
     """Who can agree the agenda or a cancellation for an absent officer, by the officer's seat."""
     called_for: str = ""
@@ -221,6 +219,8 @@ class MeetingBrief:
     """The record has changed since the draft was stored, so the minutes are rendered afresh."""
     file: FileBrief | None = None
     """The secretary's own file, if that is the minutes. `stored` is then Quorate's note."""
+    to_confirm: frozenset[str] = frozenset()
+    """What `list_awaited` gave, for minutes that are to be edited. They can't be updated, so each result says so."""
     short_notice: ShortNotice | None = None
     """Who consents, if the meeting was called at short notice."""
     is_corrected: bool = False
@@ -364,6 +364,15 @@ class MeetingBrief:
         return any(not entry.is_withheld for _, entry in self.part_two)
 
     @property
+    def has_part_two_minutes(self) -> bool:
+        """Whether the reader's minutes have a Part II, which confidential spending needs even without an item."""
+        return self.has_part_two or any(entry.decision.confidential is not None for entry in self.minuted.stopped)
+
+    @property
+    def has_financial_log(self) -> bool:
+        return _keeps_financial_log(self.terms, self.sitting, self.minuted.budget_count)
+
+    @property
     def attendance(self) -> Attendance:
         """Who attended. If the full account was not loaded, it goes by the latest entry for each seat."""
         return self.minuted.attendance or build_attendance(self.presences, Business())
@@ -417,12 +426,13 @@ def with_stored_minutes(
 
 def told_to(tx: Transaction, brief: MeetingBrief, person: str) -> MeetingBrief:
     """Redact the confidential matters that `person` may not read. An empty `person` may read none of them."""
-    is_partial = bool(person) and any(budget.left_out for budget in brief.budgets)
+    is_partial = bool(person) and not brief.sitting.closed_at and any(budget.left_out for budget in brief.budgets)
+    stopped = tuple(entry for entry in brief.minuted.stopped if can_read_decision(tx, entry.decision, person))
     return replace(
         brief if brief.stored is None and brief.file is None else with_stored_minutes(tx, brief, person),
-        minuted=replace(brief.minuted, earlier=actions_shown(tx, brief.minuted.earlier, person)),
+        minuted=replace(brief.minuted, earlier=actions_shown(tx, brief.minuted.earlier, person), stopped=stopped),
         around=redact_around(tx, brief.around, person),
-        reader_budgets=budgets_of(tx, brief.body, brief.sitting.closed_at, person) if is_partial else (),
+        reader_budgets=budgets_of(tx, brief.body, reader=person) if is_partial else (),
         **items_shown(tx, brief.items, brief.sitting, brief.actions, person),
     )
 
@@ -496,7 +506,6 @@ def _load_common(tx: Transaction, house: MeetingFacts, *, has_reader: bool, with
         stand_in=then.stand_in,
         elected=then.elected,
         budgets=budgets,
-        are_budgets_restated=bool(budgets) and closed_at is not None and is_restated(tx, house.body.id, closed_at),
         names=_map_names(tx, named),
         officers_deputies=deputies,
         called_for=_name_covered_officer(tx, house),
@@ -518,8 +527,21 @@ def _list_proxy_voted(tx: Transaction, meeting: MeetingFacts) -> Iterator[str]:
 
 def _load_minuted(tx: Transaction, meeting: MeetingFacts, *, has_reader: bool) -> Minuted:
     """The channel's panel is rendered again after each vote, and does not need the account of attendance."""
-    is_running = meeting.sitting.state is SittingState.SITTING
-    return record_attendance(tx, meeting) if is_running and has_reader else minuted(tx, meeting)
+    if meeting.sitting.state is SittingState.SITTING and has_reader:
+        return _add_financial_log(tx, meeting, record_attendance(tx, meeting))
+    return _add_financial_log(tx, meeting, minuted(tx, meeting)) if meeting.sitting.closed_at else Minuted()
+
+
+def _add_financial_log(tx: Transaction, meeting: MeetingFacts, details: Minuted) -> Minuted:
+    until = meeting.sitting.closed_at or tx.now()
+    count = sum(entry.adds_to is None and entry.entered_at <= until for entry in tx.budgets(meeting.body.id))
+    has_log = _keeps_financial_log(meeting.terms, meeting.sitting, count)
+    return replace(details, budget_count=count, stopped=list_stopped_spending(tx, meeting.meeting) if has_log else ())
+
+
+def _keeps_financial_log(terms: Terms, sitting: Sitting, budget_count: int) -> bool:
+    """Without a budget, a log would only repeat the items, so there is none unless the terms ask for it."""
+    return bool(terms.meetings.closing.financial_log or budget_count or sitting.financial_log)
 
 
 def _name_covered_officer(tx: Transaction, meeting: MeetingFacts) -> str:
@@ -541,7 +563,7 @@ def _list_named_in_items(items: Iterable[ItemBrief]) -> Iterator[str]:
 
 
 def _load_budgets(tx: Transaction, facts: MeetingFacts, *, has_reader: bool) -> tuple[BudgetBrief, ...]:
-    """Return the budgets for the financial log. The channel's panel skips them, as it renders after each vote."""
+    """Return the balances that go with a confirmed log. The channel's panel renders too often to load them."""
     sitting = facts.sitting
     logged = facts.terms.meetings.closing.financial_log and sitting.state in (SittingState.SITTING, SittingState.CLOSED)
     if not logged or (not has_reader and sitting.state is SittingState.SITTING):

@@ -22,6 +22,7 @@ from bot.services.agenda.papers import Papers, papers_of
 from bot.services.agenda.schedule import is_limited
 from bot.services.briefs.items import ItemBrief
 from bot.services.corrections.meeting_record import find_chair
+from bot.services.ledger.stopped_spending import StoppedSpending
 from bot.services.matters.headings import add_related
 from bot.services.meetings.apologies import (
     Absent,
@@ -371,6 +372,10 @@ class Minuted:
     """The IDs of the interests that were recorded as declared in open session."""
     late_arrivals: Mapping[tuple[str, datetime], str] = field(default_factory=dict)
     """By person and time, each arrival that was entered as one, with the ID of the item that was open."""
+    budget_count: int = 0
+    """How many budgets the committee had entered by the close."""
+    stopped: tuple[StoppedSpending, ...] = ()
+    """The stopped spending that the financial log reports, whether or not the agenda has it."""
 
     @property
     def people(self) -> set[str]:

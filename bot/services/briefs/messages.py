@@ -54,9 +54,11 @@ from bot.services.participants.attendance import latest
 from bot.services.participants.batch_reads import read_decisions, read_votes
 from bot.services.participants.confidentiality import (
     can_read_decision,
+    can_read_form,
     can_read_item,
     decision_told,
     find_report_confidentiality,
+    is_form_kept_from,
     is_item_hidden,
     item_told,
     marks_told,
@@ -74,7 +76,6 @@ from bot.services.participants.proxy_instructions import (
     map_instructions,
 )
 from bot.services.participants.recusals import find_interested
-from bot.services.petitions.meeting_requests import list_answerers
 from bot.services.results.denials import read_endings
 from bot.services.results.doubts import map_unconfirmed
 from bot.services.results.earlier_matters import Occasion, can_read, find_occasion, show_occasion
@@ -114,7 +115,7 @@ from storage.facts.matter_questions import MatterQuestion
 from storage.facts.matters import Marked
 from storage.facts.meeting_entries import MeetingEntry
 from storage.facts.petitions import Petition
-from storage.facts.proposals import Proposal
+from storage.facts.proposals import PUBLIC_LINES, Proposal
 from storage.message_keys import get_subject
 from storage.transaction import Transaction
 
@@ -617,7 +618,7 @@ def _read_question(tx: Transaction, message: OutboxMessage, person: str) -> Data
     data = {**message.data, **{name: current[name] for name in ("earlier", "later", "items", "text")}}
     if (later := find_occasion(tx, question.later)) is not None:
         return data if can_read(tx, later, person) else {**data, "text": ""}
-    if (question.form or {}).get("confidential") and not (person and privy(tx, question.body, person)):
+    if (question.form or {}).get("confidential") and not can_read_form(tx, question.body, question.form, person):
         return {**data, "later": {"title": WITHHELD}, "text": ""}
     return data
 
@@ -630,8 +631,9 @@ def _read_proposal(tx: Transaction, message: OutboxMessage, person: str) -> Data
     if vote is not None and vote.confidential is not None:
         is_readable = can_read_decision(tx, vote, person)
     elif proposal.get_answer("confidential"):
-        is_party = person == proposal.proposed_by or person in openers(tx, body)
-        is_readable = bool(person) and (is_party or bool(privy(tx, body.id, person)))
+        is_proposer = person == proposal.proposed_by and not is_form_kept_from(tx, body.id, proposal.form, person)
+        is_party = is_proposer or person in openers(tx, body, proposal.form)
+        is_readable = is_party or can_read_form(tx, body.id, proposal.form, person)
     else:
         return message.data
     public = {name: value for name, value in message.data.items() if name in _PUBLIC_IN_PROPOSAL}
@@ -646,19 +648,18 @@ def _read_petition(tx: Transaction, message: OutboxMessage, person: str) -> Data
     vote = tx.decision(petition.decision or _get_text(form, "after"))
     is_readable = vote is None or can_read_decision(tx, vote, person)
     if form.get("confidential"):
-        is_readable = is_readable and bool(person and privy(tx, petition.body, person))
+        is_readable = is_readable and can_read_form(tx, petition.body, form, person)
     elif not petition.decision:
         return message.data
     return message.data if is_readable else {**message.data, "title": WITHHELD, "text": "", "confidential": True}
 
 
-def _read_meeting_draft(tx: Transaction, message: OutboxMessage, person: str) -> Data:
-    """Those who can call the meeting must be able to read all of it. A deputy no longer can once their cover ends."""
-    draft, body = tx.get(Proposal, _get_text(message.data, "request")), tx.body(message.body)
-    if draft is None or body is None or not draft.has_confidential_lines:
+def _read_meeting_draft(tx: Transaction, message: OutboxMessage, _person: str) -> Data:
+    """A message stays in Slack, so it has no confidential line. A draft from before 0.9.0 shows no line."""
+    draft = tx.get(Proposal, _get_text(message.data, "request"))
+    if draft is None or not draft.has_confidential_lines:
         return message.data
-    is_readable = bool(person) and (privy(tx, body.id, person) or person in list_answerers(tx, body, draft))
-    return message.data if is_readable else {**message.data, "matters": ""}
+    return {**message.data, "matters": draft.get_answer(PUBLIC_LINES), "has_part_two": True}
 
 
 def _read_mark(tx: Transaction, message: OutboxMessage, person: str) -> Data:
@@ -723,6 +724,6 @@ _READERS: Mapping[str, _Reader] = {
     "matter-marked": _read_mark,
     "report-came": _read_report,
     "report-answered": _read_report_answer,
-    "task-reminder": _read_task,
+    **dict.fromkeys(("task-reminder", "task-waits"), _read_task),
     RETURNED: _read_returned,
 }

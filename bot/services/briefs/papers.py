@@ -251,6 +251,8 @@ class ItemPaper:
     upload: Upload
     is_open: bool
     left_out: LeftOut | None = None
+    minutes_of: str = ""
+    """The ID of an earlier meeting, if this is the secretary's own file of its minutes."""
 
     @property
     def is_in_pack(self) -> bool:
@@ -284,7 +286,23 @@ def list_uploads(tx: Transaction, brief: MeetingBrief, person: str) -> tuple[Ite
 def meeting_uploads(tx: Transaction, query: MeetingQuery) -> tuple[MeetingBrief, tuple[ItemPaper, ...]] | None:
     """Return a meeting and its uploaded papers as the acting user may see them, or None if they may not."""
     brief = meeting_brief(tx, query)
-    return None if brief is None else (brief, list_uploads(tx, brief, query.act.person))
+    if brief is None:
+        return None
+    earlier = (
+        (entry.item.id, meeting_brief(tx, replace(query, meeting=entry.item.decision)))
+        for _, entry in brief.agenda
+        if entry.has_minutes_file and not entry.is_withheld
+    )
+    files = (find_minutes_file(item, minutes) for item, minutes in earlier if minutes)
+    return brief, (*filter(None, files), *list_uploads(tx, brief, query.act.person))
+
+
+def find_minutes_file(item: str, minutes: MeetingBrief) -> ItemPaper | None:
+    """Return the secretary's own file as a paper of the item that approves it, if the reader may have it."""
+    file = minutes.file
+    if file is None or file.upload is None:
+        return None
+    return ItemPaper(item=item, upload=file.upload, is_open=not file.is_suspended, minutes_of=minutes.meeting.id)
 
 
 def upload_data(tx: Transaction, query: UploadQuery) -> bytes | None:

@@ -10,9 +10,11 @@ from bot.rules.facts.record import Capacity, Choice
 from bot.rules.terms.parts import Terms
 from bot.services.agenda.adding_items import check_may_agree
 from bot.services.checks.permissions import PERMISSIONS, Role
+from bot.services.decisions.confidentiality import check_may_mark
 from bot.services.decisions.editing import check_may_extend, check_title_editable, may_correct
+from bot.services.decisions.opening_options import can_start_for_chair
 from bot.services.decisions.recorded_attendance import Counted, counted_as
-from bot.services.decisions.reminders import may_remind
+from bot.services.decisions.reminders import list_asked_proxies, may_remind
 from bot.services.interests.suggestions import RegisterMatch, list_undeclared_on_vote
 from bot.services.meetings.rescheduling import can_record_not_held
 from bot.services.participants.decision_roles import (
@@ -24,12 +26,14 @@ from bot.services.participants.decision_roles import (
     check_voteless_deputy,
     offices,
 )
+from bot.services.participants.kept_out import can_change_kept_out
 from bot.services.participants.meeting_facts import MeetingFacts
 from bot.services.participants.meeting_roles import list_agreeing_seats, load_meeting, roles_at, unfit_at
 from bot.services.participants.viewers import get_viewer_roles
 from bot.services.results.disputes import Dispute
 from bot.services.results.facts import DecisionFacts
 from bot.services.results.voters import (
+    Voter,
     can_replace_deputy_vote,
     explain_deputy_limit,
     explain_instructed,
@@ -39,10 +43,11 @@ from bot.services.results.voters import (
     is_only_response,
     is_response_needed,
     list_asked,
-    unused_proxies,
+    map_reserves,
+    map_unused_proxies,
 )
 from bot.services.results.withdrawals import check_free_to_end, check_withdrawal
-from storage.facts import Act, DecisionState, OfferState, Person, PersonKind, SittingState, Statement
+from storage.facts import Act, DecisionState, LodgedProxy, OfferState, Person, PersonKind, SittingState, Statement
 from storage.message_keys import make_key
 from storage.transaction import Transaction
 
@@ -86,7 +91,11 @@ class ReaderBrief:
     """The reader may correct a mistake in the proposal, because no one else has responded yet."""
     corrects_minutes: bool = False
     """Someone objects to a meeting's record of the decision, and the reader may correct those minutes now."""
+    starts_for_chair: bool = False
+    """The reader acts for the Chair and may start a vote, so is offered her buttons to restart, replace and rescind."""
     edits_title: bool = False
+    marks_confidential: bool = False
+    changes_kept_out: bool = False
     adds_papers: bool = False
     extends: bool = False
     """The reader may extend the deadline now."""
@@ -100,6 +109,10 @@ class ReaderBrief:
     """Whether the reader may withdraw it now. If None, the Chair and the proposer are taken to."""
     proxies_to_cast: tuple[tuple[str, str], ...] = ()
     """The ID of each free proxy that the reader is asked to cast, with the name of the member who gave it."""
+    proxies_in_reserve: tuple[tuple[str, str], ...] = ()
+    """The same for those that the reader can cast, but is not asked to, because a deputy comes first."""
+    reserves: tuple[Voter, ...] = ()
+    """The voters of the seats that have a proxy in reserve, which the reader gave or holds."""
     is_former_opener: bool = False
     """The reader opened the decision, in a role that they have since left."""
     has_cover_ended: bool = False
@@ -113,6 +126,8 @@ class ReaderBrief:
     """For each free proxy that the reader has cast, the name of the member who gave it and the choice."""
     own_votes: tuple[tuple[str, Choice], ...] = ()
     """The reference and choice of each of the reader's live votes, including those cast as a proxy."""
+    restored: tuple[tuple[str, str], ...] = ()
+    """The reference of each ballot of the reader or their deputy that counts again, and that of its live copy."""
     responds_for: str = ""
     """The seat whose member has instructed a vote, if the reader is its deputy and responds only for the quorum."""
     asked_elsewhere: tuple[str, ...] = ()
@@ -169,6 +184,19 @@ def add_extending(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: R
     return replace(reader, extends=True) if can_extend else reader
 
 
+def add_ending(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: ReaderBrief) -> ReaderBrief:
+    """Add whether the reader may correct or withdraw an open vote. That can need a query about who is away."""
+    if facts.decision.state is not DecisionState.OPEN:
+        return reader
+    person = reader.person.id
+    roles = offices(tx, facts.decision, terms, person)
+    return replace(
+        reader,
+        corrects=may_correct(tx, facts, terms, roles, person) and check_free_to_end(facts, terms, person) is None,
+        withdraws=check_withdrawal(tx, facts, terms, person, roles) is None,
+    )
+
+
 def add_correcting(tx: Transaction, dispute: Dispute | None, reader: ReaderBrief) -> ReaderBrief:
     """Add whether the reader may correct the minutes that a member objects to."""
     meeting = load_meeting(tx, dispute.meeting, lock=False) if dispute is not None and dispute.meeting else None
@@ -190,6 +218,7 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
     instructed = find_instructed_seats(terms, facts) if acting or voted_for else frozenset()
     barred = facts.ruled.barred(dict.fromkeys(seats, reader)).intersection(seats)
     barred |= facts.ruled.barred(dict.fromkeys(acting, reader), acting=True).intersection(acting)
+    to_cast, in_reserve = _split_unused_proxies(tx, terms, facts, reader) if is_open else ([], [])
     return ReaderBrief(
         person=tx.person(reader) or Person(team=decision.team, id=reader, name=reader, kind=PersonKind.STRANGER),
         seats=seats,
@@ -204,9 +233,11 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
         attendee=next((place for place, person in tx.attendees(decision.body).items() if person == reader), None),
         counted=counted_as(tx, facts, reader),
         reminds=may_remind(terms, facts, roles, reader, tx.now()),
-        corrects=may_correct(tx, facts, terms, roles, reader) and check_free_to_end(facts, terms, reader) is None,
+        starts_for_chair=not is_open and Role.CHAIR not in roles and can_start_for_chair(tx, decision, reader),
+        marks_confidential=decision.confidential is None and check_may_mark(tx, decision, terms, roles, reader) is None,
+        changes_kept_out=bool(roles) and can_change_kept_out(tx, decision, reader),
         edits_title=check_title_editable(tx, facts, terms, roles, reader) is None,
-        withdraws=check_withdrawal(tx, facts, terms, reader, roles) is None,
+        withdraws=None if is_open else check_withdrawal(tx, facts, terms, reader, roles) is None,
         voted_at=own.cast_at if own is not None else None,
         voted_for=voted_for,
         is_former_opener=reader == decision.opened_by and Role.OPENER not in roles,
@@ -217,9 +248,12 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
         if seats or acting
         else unconfirmed or _explain_no_part(tx, facts, terms, reader),
         deputy_vote=_find_deputy_vote(tx, facts, terms, reader, frozenset(seats) - barred),
-        proxies_to_cast=_list_proxies_to_cast(tx, facts, reader) if is_open else (),
+        proxies_to_cast=_name_givers(tx, to_cast),
+        proxies_in_reserve=_name_givers(tx, in_reserve),
+        reserves=_list_reserves(terms, facts, reader) if is_open else (),
         proxies_cast=_list_proxies_cast(tx, facts, reader),
         own_votes=_list_own_votes(facts, reader),
+        restored=_list_restored(tx, facts, reader),
         responds_for=next((seat for seat in (*acting, voted_for) if seat in instructed), "")
         if is_response_needed(terms, decision)
         else "",
@@ -229,6 +263,15 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
 def _list_own_votes(facts: DecisionFacts, reader: str) -> tuple[tuple[str, Choice], ...]:
     kinds = (facts.ballots, facts.proxy_votes)
     return tuple((vote.id, vote.choice) for votes in kinds for vote in votes if vote.cast_by == reader)
+
+
+def _list_restored(tx: Transaction, facts: DecisionFacts, reader: str) -> tuple[tuple[str, str], ...]:
+    """Only a late departure copies a ballot, so other votes need no query."""
+    if facts.decision.departures is None:
+        return ()
+    own = [row for row in facts.ballots if reader in (row.cast_by, facts.holders.get(row.seat))]
+    cast = tx.ballots(facts.decision.id, live_only=False) if own else ()
+    return tuple((old.id, live.id) for live in own for old in cast if live.is_copy_of(old))
 
 
 def _explain_acting(facts: DecisionFacts, terms: Terms, acting: tuple[str, ...]) -> Finding | None:
@@ -268,10 +311,23 @@ def _find_deputy_vote(
     return None
 
 
-def _list_proxies_to_cast(tx: Transaction, facts: DecisionFacts, reader: str) -> tuple[tuple[str, str], ...]:
-    present = facts.room.there if facts.room else {}
-    held = (proxy for proxy in unused_proxies(facts) if proxy.holder_person == reader and proxy.grantor not in present)
-    return tuple((proxy.id, giver.name if (giver := tx.person(proxy.lodged_by)) else "") for proxy in held)
+def _split_unused_proxies(
+    tx: Transaction, terms: Terms, facts: DecisionFacts, reader: str
+) -> tuple[list[LodgedProxy], list[LodgedProxy]]:
+    """Return the free proxies that the reader is asked to cast, and the others that they can cast."""
+    if all(proxy.holder_person != reader for proxy in facts.proxies):
+        return [], []
+    held = [proxy for proxy in map_unused_proxies(terms, facts) if proxy.holder_person == reader]
+    asked = list_asked_proxies(terms, facts, tx.now())
+    return [proxy for proxy in held if proxy in asked], [proxy for proxy in held if proxy not in asked]
+
+
+def _name_givers(tx: Transaction, proxies: list[LodgedProxy]) -> tuple[tuple[str, str], ...]:
+    return tuple((proxy.id, giver.name if (giver := tx.person(proxy.lodged_by)) else "") for proxy in proxies)
+
+
+def _list_reserves(terms: Terms, facts: DecisionFacts, reader: str) -> tuple[Voter, ...]:
+    return tuple(voter for voter in map_reserves(terms, facts).values() if reader in (voter.member, voter.reserve))
 
 
 def _list_proxies_cast(tx: Transaction, facts: DecisionFacts, reader: str) -> tuple[tuple[str, Choice], ...]:

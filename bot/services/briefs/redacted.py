@@ -1,18 +1,23 @@
 """Remove from a brief what its reader may not see, so that no page, form or message can show it."""
 
-from collections import Counter
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
-from bot.rules.parsing.agendas import AgendaLine, divide_line, list_readings, read_lines
 from bot.services.briefs.decision import DecisionBrief
 from bot.services.briefs.items import ItemBrief
 from bot.services.briefs.meeting_details import Around, Minuted
 from bot.services.checks.visibility import Shown, redact
-from bot.services.participants.confidentiality import can_read_decision, decision_told, is_item_hidden, item_told
+from bot.services.matters.notices import split_notice
+from bot.services.participants.confidentiality import (
+    can_read_decision,
+    decision_told,
+    is_item_hidden,
+    is_own_action,
+    item_told,
+)
 from bot.services.participants.meeting_roles import AbsentPartner
-from storage.facts import ActionPoint, AgendaItem, Decision, MinutesState, Presence, Sitting, SittingState
+from storage.facts import ActionPoint, Decision, MinutesState, Presence, Sitting, SittingState
 from storage.facts.around_meetings import ViewShared
 from storage.transaction import Transaction
 
@@ -42,52 +47,18 @@ def items_shown(
     return {
         "items": visible,
         "sitting": replace(sitting, matters=matters, financial_log=financial_log),
-        "actions": tuple(action for action in actions if action.item not in hidden or _is_own(action, person)),
+        "actions": tuple(
+            action for action in actions if action.item not in hidden or is_own_action(tx, action, person)
+        ),
         "corrections": (),
     }
 
 
-def split_notice(matters: str, items: Sequence[AgendaItem], hidden: Collection[str]) -> tuple[str, str]:
-    """Return a notice's business without the lines that name the items with these IDs, and then those lines.
-
-    If both parts have a line with the same title, such as "Minutes", the item that is not hidden keeps its own.
-    """
-    titles = Counter(title for item in items if item.id in hidden for title in set(item.titles))
-    lines = read_lines(matters)
-    named = [line for line in lines if titles.keys() & _list_titles(line)]
-    for item in items:
-        if item.id not in hidden and item.title in titles and (own := _find_own_line(item, named, titles[item.title])):
-            named.remove(own)
-    others = [line for line in lines if line not in named]
-    return "\n".join(map(str, others)), "\n".join(map(str, named))
-
-
-def _find_own_line(item: AgendaItem, named: Sequence[AgendaLine], twins: int) -> AgendaLine | None:
-    """Return the line of an item whose title `twins` hidden items have too, unless they account for every such line.
-
-    Prefer one that has the item's number, and then one that doesn't come directly after another in `named`.
-    """
-    if sum(item.title in list_readings(line) for line in named) <= twins:
-        return None
-    rows = {line.row for line in named}
-    same = (line for line in named if line.title == item.title)
-    return min(same, key=lambda line: (line.label != item.label, line.row - 1 in rows), default=None)
-
-
-def _list_titles(line: AgendaLine) -> set[str]:
-    """Return every title that a line may have given an item. Where a long one was divided depends on its number."""
-    readings = list_readings(line)
-    return readings | {piece.title for title in readings for piece in divide_line(AgendaLine("", title))}
-
-
 def actions_shown(tx: Transaction, actions: tuple[ActionPoint, ...], person: str) -> tuple[ActionPoint, ...]:
     """Drop the actions that came from an item which `person` may not read, except their own."""
-    return tuple(action for action in actions if _is_own(action, person) or not is_item_hidden(tx, action.item, person))
-
-
-def _is_own(action: ActionPoint, person: str) -> bool:
-    """An empty `person` is the public, who do not own an action that has no owner."""
-    return bool(person) and action.owner == person
+    return tuple(
+        action for action in actions if not is_item_hidden(tx, action.item, person) or is_own_action(tx, action, person)
+    )
 
 
 def redact_around(tx: Transaction, around: Around, person: str) -> Around:

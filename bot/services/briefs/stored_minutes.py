@@ -4,7 +4,6 @@ import hashlib
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 
-from bot.rules.facts.findings import Waiting
 from bot.services.briefs.items import ItemBrief
 from bot.services.checks.visibility import Readers
 from bot.services.interests.publication import is_publishable
@@ -15,15 +14,15 @@ from bot.services.minutes.stored import (
     describe_reopening,
     find_stored,
     list_confidential_items,
+    list_in_doubt,
     load_copy,
 )
 from bot.services.participants.attendance import latest
 from bot.services.participants.confidentiality import can_read_decision, is_item_hidden
-from bot.services.results.disputes import Dispute, is_disputed
-from bot.services.results.meeting_records import MinutesFile, is_waiting, list_entries
-from bot.services.results.outcomes import ended
+from bot.services.results.disputes import Dispute
+from bot.services.results.meeting_records import MinutesFile
 from bot.services.results.status import Conditions
-from storage.facts import Act, Decision, Meeting, MinutesState, Sitting, StepKind
+from storage.facts import Act, Meeting, MinutesState, Sitting, StepKind
 from storage.facts.meeting_entries import MeetingEntry
 from storage.facts.uploads import Upload
 from storage.transaction import Transaction
@@ -124,22 +123,6 @@ def _was_confirmed(tx: Transaction, name: str, before: StoredMinutes) -> bool:
         return answer is not None and answer.sent is True and not answer.attends
     was_undisputed = _summarise_dispute(None) in before.results.get(name, "").split()
     return was_undisputed and any(step.kind is StepKind.ENTRY_CONFIRMED for step in tx.steps(name))
-
-
-def list_in_doubt(tx: Transaction, meeting: str) -> tuple[str, ...]:
-    """Return the IDs of a meeting's decisions, deputies, nominees and other entries that are in doubt."""
-    held = tx.meeting(meeting)
-    entries = (entry.id for entry in (list_entries(tx, held) if held else ()) if is_waiting(tx, entry))
-    names = (*(row.decision for row in tx.tabled_at(meeting)), *(row.decision for row in tx.items(meeting)))
-    decisions = filter(None, map(tx.decision, dict.fromkeys(filter(None, names))))
-    requests = latest(tx.sendings(meeting)).values()
-    deputies = (request.id for request in requests if request.sent is None)
-    return (*entries, *deputies, *(decision.id for decision in decisions if _is_in_doubt(tx, decision)))
-
-
-def _is_in_doubt(tx: Transaction, decision: Decision) -> bool:
-    outcome = ended(tx, decision)
-    return outcome is not None and (Waiting.CONFIRMATION in outcome.waiting_for or is_disputed(tx, decision))
 
 
 def _can_read_edition(tx: Transaction, edition: Edition, person: str) -> bool:

@@ -74,6 +74,7 @@ _PUBLIC_FIELDS = {
         needs_hand_over minutes_amended is_delegated unconfirmed unconfirmed_entry minutes_outside settlements
         rule_answers terms outcome conditions is_declined awaits_signature lost_quorum referrals returning
         dealt_with_under former_members has_entry undecided recorded_outcome is_approval_void minutes_fixed
+        has_minutes_file
     """,
     "PutBrief": """
         decision item agreed voted quorum outcome conflicts nominations dispute disputed_at too_few rescinds terms
@@ -83,13 +84,15 @@ _PUBLIC_FIELDS = {
     "CastingBrief": "by until is_on_hold held_by has_passed",
     "Conditions": """
         is_chairs_action is_delegated is_declined needs_approval awaits_chair has_waiting_refusal has_casting_lapsed
-        loses_ties is_unannounced is_ratification_unannounced compromise
+        loses_ties is_unannounced is_ratification_unannounced compromise is_rescission
     """,
     "ConfirmingBrief": "entry entered_by has_late_departure confirmers waiting_answer is_unannounced",
     "ConflictBrief": "declaration asked asked_as rulers entered_by",
     "Counted": "meeting seat person by how held_at answer about other_answers is_final",
     "DeputyVote": "id person",
-    "Dispute": "seats stands refused ratifiable again overtaken rescinded denials fallen is_left_to_new_vote meeting",
+    "Dispute": """
+        seats stands refused ratifiable again overtaken rescinded denials fallen is_left_to_new_vote meeting has_leaver
+    """,
     "Endings": "upheld overruled corrected_votes is_corrected are_hands_final",
     "HowReached": "is_planned is_uncounted was_agreed",
     "InDispute": "decision noticed ended",
@@ -102,14 +105,14 @@ _PUBLIC_FIELDS = {
     "ReaderBrief": """
         person seats acting_for is_chair is_signatory is_secretariat my_ballot owes recused proxies_held attendee
         counted reminds corrects voted_at voted_for not_yet is_former_opener has_cover_ended has_left_seat deputy_vote
-        extends corrects_minutes
+        extends corrects_minutes restored
     """,
     "RecordingBrief": "votes taken_down counted_by meeting_at endings",
-    "Replaced": "ref halted disputed in_force others",
+    "Replaced": "id ref halted disputed in_force others is_put_again",
     "Room": "meeting there agreed presiding sent vouched objecting had_quorum item has_dispersed lacks_notice",
     "SeatBrief": """
         seat title person alternate answered recused via cast_by since doubled not_counted organisations
-        awaits_alternate proxied voteless over_limit in_count successor
+        awaits_alternate by_deputy proxied voteless over_limit in_count successor
     """,
     "Settlement": "subject ref is_accepted votes voters",
     "SigningBrief": "signatories asked_at unsigned",

@@ -6,6 +6,10 @@ from bot.services.briefs.meeting import MeetingBrief, brief_of_house
 from bot.services.meetings.agenda_check import AgendaCheck
 from bot.services.meetings.agenda_editing import AddItems, preview_added_items
 from bot.services.meetings.calling import CallMeeting, preview_called_agenda
+from bot.services.participants.kept_out import (
+    KeptOutChoices,
+    offer_for_new,
+)
 from storage.transaction import Transaction
 
 
@@ -14,6 +18,7 @@ class AgendaCheckBrief:
     check: AgendaCheck
     meeting: MeetingBrief
     """The agenda as the reader may see it. Take every title from here."""
+    kept_out: KeptOutChoices
 
 
 def describe_check(tx: Transaction, command: AddItems | CallMeeting) -> AgendaCheckBrief | None:
@@ -21,4 +26,8 @@ def describe_check(tx: Transaction, command: AddItems | CallMeeting) -> AgendaCh
     check = preview_added_items(tx, command) if isinstance(command, AddItems) else preview_called_agenda(tx, command)
     if check is None:
         return None
-    return AgendaCheckBrief(check=check, meeting=brief_of_house(tx, check.meeting, command.act.person))
+    return AgendaCheckBrief(
+        check=check,
+        meeting=brief_of_house(tx, check.meeting, command.act.person),
+        kept_out=offer_for_new(tx, check.meeting.body.id),
+    )

@@ -16,6 +16,7 @@ from bot.services.checks.fields import parse_amount
 from bot.services.checks.permissions import PERMISSIONS
 from bot.services.conflicts.declaring_and_ruling import list_changeable_rulings
 from bot.services.console.notes import TypedHands, find_draft, find_hands_draft, find_motion_draft
+from bot.services.console.ratifying_several import list_ratifiable
 from bot.services.console.starting import Expected, list_expected, list_once
 from bot.services.console.steps import (
     STOPS_MOTION,
@@ -31,7 +32,7 @@ from bot.services.console.steps import (
 from bot.services.corrections.confirming import list_waiting
 from bot.services.corrections.doubts import check_settler, count_doubts
 from bot.services.decisions.costs import gives_cost
-from bot.services.documents.own_minutes import can_upload, has_file
+from bot.services.documents.own_minutes import can_upload
 from bot.services.interests.suggestions import RegisterMatch, map_undeclared_on_items
 from bot.services.ledger.budgets import Balance, OverspendingQuery, read_overspending
 from bot.services.meetings.attendance import count_hands
@@ -54,6 +55,7 @@ from bot.services.participants.body_roles import get_officer_roles
 from bot.services.participants.confidentiality import can_read_decision, is_item_hidden
 from bot.services.participants.meeting_facts import ItemQuery, MeetingFacts, MeetingQuery, before_its_time
 from bot.services.participants.presiding import find_late_officer
+from bot.services.results.meeting_records import has_minutes_file
 from bot.services.results.ratification_votes import MeetingAsked, judged_there
 from bot.services.results.roll import cast_free_proxies
 from bot.services.results.rules_input import load_facts
@@ -150,6 +152,8 @@ class Console:
     """The changes of office that are outstanding at the start."""
     unrecorded_election: Decision | None = None
     """A likely election without an appointment, which may make this tie's casting vote someone else's."""
+    ratifiable: tuple[str, ...] = ()
+    """The IDs of the items that can be ratified together."""
     moving: frozenset[str] = frozenset()
     """The items that move to the next agenda. Only filled in for closing the meeting."""
     untouched_parts: tuple[str, ...] = ()
@@ -215,6 +219,8 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
     has_actions = has_arising or bool(shown.actions or tx.actions_open(meeting.body.id))
     console = replace(console, has_actions=has_actions, has_arising=has_arising)
     console = replace(console, has_waiting_corrections=bool(list_waiting(tx, query.meeting)))
+    if shown.is_recorded_afterwards or step.stage is Stage.RATIFICATION:
+        console = replace(console, ratifiable=list_ratifiable(tx, meeting))
     if step.stage is Stage.END:
         return replace(console, moving=list_moving(tx, query.meeting))
     if console.is_hidden:
@@ -255,7 +261,8 @@ def read_early_closing(tx: Transaction, query: MeetingQuery) -> Console | None:
         return None
     parts = list_closing_parts(tx, meeting, with_current=True)
     unfinished = sort_for_closing(tx, meeting, parts, is_item_by_item=True)
-    return replace(console, moving=list_moving(tx, query.meeting), untouched_parts=parts, unfinished=unfinished)
+    moving = list_moving(tx, query.meeting, (meeting.sitting.item, *unfinished.untouched, *unfinished.entered))
+    return replace(console, moving=moving, untouched_parts=parts, unfinished=unfinished)
 
 
 def read_closing(tx: Transaction, query: MeetingQuery) -> tuple[Console, Unfinished] | None:
@@ -378,7 +385,7 @@ def _add_matters_arising(tx: Transaction, console: Console, meeting: MeetingFact
         open_actions=arising.public,
         arising=arising,
         corrections_made=sum(bool(entry.answers and entry.taken) for entry in corrections),
-        has_minutes_file=has_file(tx, item.body, item.decision),
+        has_minutes_file=has_minutes_file(tx, item.body, item.decision),
         can_upload_minutes=can_upload(tx, item.decision),
         doubts=count_doubts(tx, item.decision, tx.act.person),
         can_settle=check_settler(tx, meeting, tx.act.person) is None,

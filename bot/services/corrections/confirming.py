@@ -27,14 +27,14 @@ from bot.services.matters.interests import has_interest
 from bot.services.minutes.corrections import list_as_accepted
 from bot.services.minutes.minutes import update_draft
 from bot.services.minutes.stored import StoreCopies
+from bot.services.participants.acting_chair import list_acting_chairs
 from bot.services.participants.attendance import ARRIVED
 from bot.services.participants.confidentiality import can_read_decision
 from bot.services.participants.contacts import list_outside
 from bot.services.participants.meeting_facts import MeetingFacts
 from bot.services.participants.meeting_roles import load_meeting, unfit_at
-from bot.services.participants.presiding import presider
 from bot.services.results.disputes import is_stopped, waits_for
-from bot.services.results.facts import is_spending
+from bot.services.results.facts import get_body, is_spending
 from bot.services.results.outcomes import outcome_now
 from bot.services.results.roll import load_as_held
 from bot.services.results.rules_input import load_facts
@@ -177,7 +177,7 @@ def tell_result(tx: Transaction, decision: Decision, stage: str, effect: Effect 
 
 def _close_earlier_notices(tx: Transaction, decision: Decision) -> None:
     """Keep a reader's earlier notices from giving a later correction's result as their own."""
-    told = tx.newly_told(decision.id, {RESULT})
+    told = tx.newly_told(decision.id, RESULT)
     for notice in tx.status_messages(decision.id, RESULT):
         if notice.to in told and not notice.data.get("is_overtaken"):
             tx.replace_message_data(notice.key, {**notice.data, "is_overtaken": True})
@@ -292,9 +292,9 @@ def _stop_later(tx: Transaction, ident: str) -> None:
     is_spent = decision.state is DecisionState.CLOSED and outcome is not None and outcome.result is Result.CARRIED
     if is_spent and is_spending(tx, decision) and (held := set_hold(tx, ident, Hold.RELIED)) is not None:
         tell_result(tx, held, "relied")
-    chair = presider(tx, decision, tx.terms_on(decision))
-    if chair is not None and chair.person not in tx.newly_told(ident, {RESULT}):
-        notify(tx, RESULT, decision, chair.person, f"{ident}:{tx.new_id()}", data={"stage": "relied"})
+    for person in list_acting_chairs(tx, get_body(tx, decision), decision):
+        if person not in tx.newly_told(ident, RESULT):
+            notify(tx, RESULT, decision, person, f"{ident}:{tx.new_id()}", data={"stage": "relied"})
 
 
 def _tell_named(

@@ -1,7 +1,7 @@
 """Move open votes and requests between a member and their deputy or proxy, as a period begins or ends."""
 
 from bot.rules.conduct.meetings import sets_agenda
-from bot.services.alternates.applied_mandates import LIMIT, BeginMandates, begin_mandates
+from bot.services.alternates.applied_mandates import LIMIT, BeginMandates, apply_period_proxies, begin_mandates
 from bot.services.alternates.chairs_deputy import close_needless_request
 from bot.services.alternates.cover import settle_cover
 from bot.services.alternates.mandates import retire_past_absences
@@ -31,6 +31,7 @@ def update_cover(tx: Transaction, command: BeginMandates) -> bool:
     settle_cover(tx, command.body)  # The steps below apply any cover that this starts.
     begin_mandates(tx, command)
     for decision, nominations in ended:
+        apply_period_proxies(tx, decision)
         _ask_members_again(tx, decision, nominations)
     retire_past_cover(tx, command.body)
     retire_past_absences(tx, command.body)

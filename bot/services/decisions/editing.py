@@ -17,7 +17,7 @@ from bot.rules.facts.record import Capacity, Channel
 from bot.rules.parsing.money import STERLING
 from bot.rules.parsing.text import get_full_title
 from bot.rules.terms.parts import Terms
-from bot.services.agenda.later_business import choose_confidentiality
+from bot.services.agenda.later_business import choose_confidentiality, hide_false_starts
 from bot.services.agenda.papers import GONE, CheckedFile, drop_upload
 from bot.services.checks.fields import (
     REASON_LIMIT,
@@ -34,10 +34,11 @@ from bot.services.decisions.costs import at_own_cost, money_named, pounds_named
 from bot.services.decisions.form import attach_papers, check_room, store_files
 from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import open_ready, ready_to_open
+from bot.services.decisions.opening_options import can_restart_for_chair
 from bot.services.decisions.proposals import openers
 from bot.services.decisions.reminders import list_vote_reminders, queue_vote_reminders
 from bot.services.decisions.reopening import list_everybody, tell_those_who_acted
-from bot.services.participants.confidentiality import can_read_decision
+from bot.services.participants.confidentiality import can_read_decision, decision_told, is_form_kept_from
 from bot.services.participants.decision_roles import SECRETARIAT, offices
 from bot.services.participants.presiding import list_vote_managers
 from bot.services.participants.viewers import find_visible_decision, get_viewer_roles
@@ -46,7 +47,7 @@ from bot.services.results.facts import DecisionFacts
 from bot.services.results.how_reached import PAPERS_CHANGED
 from bot.services.results.ratification_meetings import passed_by
 from bot.services.results.rules_input import load_facts
-from bot.services.results.withdrawals import check_free_to_end, check_withdrawal
+from bot.services.results.withdrawals import check_free_to_end, check_withdrawal, name_those_acting
 from bot.services.shared_writes.messages import announce, send_confidential_copies
 from bot.services.shared_writes.refusals import refuse, refuse_unknown
 from storage.facts import Act, Decision, DecisionState
@@ -109,6 +110,7 @@ def correct_decision(tx: Transaction, command: CorrectDecision) -> MistakeCorrec
     roles = offices(tx, decision, terms, person)
     finding = check_free_to_end(facts, terms, person) or _check_correctable(tx, facts, terms, roles, person)
     if finding is not None and not (command.restarts and may_restart(tx, facts, terms, roles, person)):
+        finding = name_those_acting(tx, decision, finding, may=lambda who: can_restart_for_chair(tx, decision, who))
         return refuse(tx, "mistake", finding, decision)
     # A chair's action on the same spending must stay one commitment with the corrected vote.
     after = next((action.id for action in tx.opened_again(decision.id)), decision.again_of or "")
@@ -125,20 +127,24 @@ def correct_decision(tx: Transaction, command: CorrectDecision) -> MistakeCorrec
     if needed is not None and needed != seconders(terms, decision.decision_class, decision.channel):
         return FieldErrors(errors={"class": enough_ask(terms, needed, ())})
 
-    amended = _has_responses(tx, facts, person)
+    amended, is_for_opener = _has_responses(tx, facts, person), roles.isdisjoint({Role.OPENER, Role.CHAIR})
     tx.update_decision(decision.id, state=DecisionState.WITHDRAWN, processed_at=tx.now())
     opened = open_ready(tx, form, ready)
     tx.update_decision(decision.id, corrected_as=opened.ref)
     data = {"ref": decision.ref, "corrected_as": opened.ref}
     tx.log(decision.body, "slack:decision:withdrawn", data, decision=decision.id)
-
-    if amended:
-        notice: dict[str, object] = {"by": command.act.person, "amended": opened.ref}
-        if (new := tx.decision(opened.decision)) is not None and new.confidential is None:
-            notice["cost"] = new.amount_pence or 0
-        announce(tx, "withdrawn", decision, notice)
-        tell_those_who_acted(tx, "withdrawn", decision, notice)
     send_confidential_copies(tx, decision)
+    new = tx.decision(opened.decision) or decision
+    hide_false_starts(tx, new)
+    first = tx.decision(decision.id) or decision
+
+    if amended or is_for_opener:
+        notice: dict[str, object] = {"by": command.act.person, "amended": opened.ref}
+        if new.confidential is None:
+            notice["cost"] = new.amount_pence or 0
+        if amended:
+            announce(tx, "withdrawn", first, notice)
+        tell_those_who_acted(tx, "withdrawn", first, notice, besides=[decision.opened_by])
     had_voted = any(ballot.cast_by == person for ballot in facts.ballots)
     return MistakeCorrected(decision=opened.decision, ref=opened.ref, was=decision.ref, had_voted=had_voted)
 
@@ -164,6 +170,9 @@ def _check_correctable(
 ) -> Finding | None:
     """Return the reason why the decision cannot be corrected, or None if it can."""
     decision = facts.decision
+    is_open = decision.state is DecisionState.OPEN
+    if is_open and roles.isdisjoint(PERMISSIONS["mistake"].roles) and can_restart_for_chair(tx, decision, person):
+        roles |= {Role.CHAIR}
     if (finding := check_permission("mistake", roles, decision=decision, terms=terms, now=tx.now())) is not None:
         return finding
     if decision.channel is Channel.MEETING:
@@ -341,7 +350,7 @@ def check_may_extend(tx: Transaction, facts: DecisionFacts, terms: Terms, person
         return Finding(code="not-extending", met=False, reading="state")
     if decision.chair_extended_by is not None:
         return Finding(code="extended-already", met=False, reading="state")
-    if not list_vote_reminders(terms, facts):
+    if not list_vote_reminders(terms, facts, tx.now()):
         return Finding(code="no-vote-outstanding", met=False, reading="state")
     if _compute_limit(decision, terms) <= decision.closes_at:
         period = open_for(terms, terms.decision_class(decision.judged_as), decision.channel)
@@ -407,6 +416,8 @@ def is_party_to(tx: Transaction, proposal: Proposal, person: str) -> bool:
     """Return whether this person made a proposal, can start its vote or is a secretary."""
     body = tx.body(proposal.body)
     if body is None or not get_viewer_roles(tx, body.id, person):
+        return False
+    if is_form_kept_from(tx, body.id, proposal.form, person):
         return False
     return person in (proposal.proposed_by, *openers(tx, body), *tx.officers(body.id, SECRETARIAT))
 
@@ -545,7 +556,7 @@ def change_vote(tx: Transaction, command: ChangeVote) -> VoteChanged | Refusal |
     if decision is None or find_visible_decision(tx, decision.id, command.act.person) is None:
         return refuse_unknown("no-such-decision")
     title, note = clean_text(command.title or ""), clean_text(command.note, lines=True)
-    new_title = None if command.title is None or title == decision.title else title
+    new_title = None if command.title is None or title == decision_told(tx, decision).title else title
     if (obstacle := _check_change(tx, decision, command, new_title, note)) is not None:
         return obstacle
     extended = _extend_if_moved(tx, decision, command)  # It is the last step that can fail, and the first to write.

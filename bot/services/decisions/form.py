@@ -50,6 +50,7 @@ from bot.services.decisions.reopening import find_reopened
 from bot.services.decisions.rescinding import ask_whole_cost, check_no_cost, check_spending_kept, with_original_class
 from bot.services.participants.contacts import clocks_of
 from bot.services.participants.cover import can_vice_chair_act, list_current_cover
+from bot.services.participants.kept_out import KEPT_FROM, check_kept_from
 from bot.services.participants.meeting_roles import list_covered_offices, list_opening_actors
 from bot.services.results.status import not_its_turn
 from bot.terms.countries import bank_holidays
@@ -102,6 +103,8 @@ def read_draft(tx: Transaction, body: Body, form: OpenDecision, now: datetime) -
     _add_error(errors, "text", check_words(text, name="text", limit=TEXT_LIMIT))
     title, text = in_both(form, title, text, errors, terms.currency)
     extras = _read_optional_fields(form, errors)
+    if form.can_ask or not extras["confidential"]:  # A stored answer stands, although offices may have changed.
+        _add_error(errors, KEPT_FROM, check_kept_from(tx, body.id, form.kept_from, extras["confidential"]))
     amount, doubt = _read_amount(tx, body, form, errors)
     form = _apply_cost(tx, terms, form, amount)
     costed = at_cost(terms, amount, lacks_cost=lacks_cost(form))
@@ -134,6 +137,7 @@ def read_draft(tx: Transaction, body: Body, form: OpenDecision, now: datetime) -
         budget=budget,
         project=extras["project"],
         confidential=extras["confidential"] or None,
+        kept_from=" ".join(sorted(form.kept_from)) or None,
         cost_confirmed_by=form.opened_by if doubt else None,
         named_pence=doubt.pence if doubt else None,
         lacks_cost=lacks_cost(form) or None,

@@ -11,6 +11,9 @@ from bot.rules.terms.parts import Terms
 from bot.services.agenda.papers import CheckedFile
 from bot.services.checks.fields import DecisionDetails
 from bot.services.ledger.budgets import BudgetBrief
+from bot.services.participants.kept_out import (
+    KeptOutChoices,
+)
 from storage.facts import Act, Body
 
 
@@ -30,6 +33,7 @@ class Draft(DecisionDetails):
     budget: str = ""
     project: str = ""
     confidential: str | None = None
+    kept_from: str | None = None
     opened_by: str = ""
     """The person in whose name the decision is opened. If empty, it is the actor."""
     holders: Mapping[str, str | None] | None = None
@@ -77,6 +81,8 @@ class OpenDecision(DecisionDetails):
     project: str = ""
     confidential: str = ""
     """The reason for keeping the decision confidential. If empty, it has that of any decision that it follows."""
+    kept_from: tuple[str, ...] = ()
+    """Who must not read it, besides those whom any business that it follows is kept from."""
     is_reason_preset: bool = False
     """The form was filled in with such a reason, so an empty `confidential` is a choice to make this one public."""
     copied_from: str = ""
@@ -132,7 +138,7 @@ def as_kept(form: OpenDecision) -> dict[str, object]:
 
 def as_typed(kept: Mapping[str, Any], act: Act) -> OpenDecision:
     """Restore a stored form in the name of the person in `act`, who can no longer be asked any questions."""
-    restored = {name: tuple(kept.get(name, ())) for name in ("confirmed", "uploads", "dropped")}
+    restored = {name: tuple(kept.get(name, ())) for name in ("confirmed", "uploads", "dropped", "kept_from")}
     return OpenDecision(**{**kept, **restored, "channel": Channel(kept["channel"]), "act": act, "can_ask": False})
 
 
@@ -157,3 +163,4 @@ class OpeningBrief:
     """Whether the reader is a member or secretary who cannot start a vote between meetings, but can propose one."""
     can_vote_instead: bool = False
     """For the urgent route, whether the reader can start or propose a vote between meetings."""
+    kept_out: KeptOutChoices = field(default_factory=KeptOutChoices)

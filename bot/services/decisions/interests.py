@@ -13,6 +13,7 @@ from bot.rules.engine.decide import judge_votes
 from bot.rules.facts.findings import Finding, Result
 from bot.rules.facts.record import Capacity, Channel, Ruling
 from bot.services.agenda.items import apply_to_item
+from bot.services.agenda.later_business import share_kept_from
 from bot.services.alternates.applied_mandates import restore_mandates
 from bot.services.alternates.at_meetings import restore_deputies
 from bot.services.alternates.cover import settle_cover
@@ -42,13 +43,14 @@ from bot.services.matters.interests import (
     list_part_matters,
     list_ruled_matters,
 )
-from bot.services.participants.decision_roles import SECRETARIAT, get_seat_holders, seats_of
+from bot.services.participants.acting_chair import list_acting_chairs
+from bot.services.participants.decision_roles import get_seat_holders, seats_of
 from bot.services.participants.meeting_roles import list_arranging_actors
 from bot.services.participants.presiding import Presiding, find_recorded_lift, presiding_over
 from bot.services.participants.recusals import NOBODY, Recusals, has_declared, list_declared_on, recusals_on
 from bot.services.participants.viewers import LIVE_OFFER_STATES
 from bot.services.results.disputes import list_successors
-from bot.services.results.facts import DecisionFacts
+from bot.services.results.facts import DecisionFacts, get_body
 from bot.services.results.outcomes import outcome_now, overtaken
 from bot.services.results.roll import list_participants
 from bot.services.results.rules_input import build_record, load_facts
@@ -349,7 +351,7 @@ def _warn_if_decisive(tx: Transaction, decision: Decision, member: str, bar: Rul
     facts = load_facts(tx, decision).as_confirmed
     bars_deputy = bar not in (None, Ruling.SEND_ALTERNATE)
     if (result := _find_result_resting_on(tx, facts, member, bars_deputy=bars_deputy)) is not None:
-        _warn(tx, decision, member, is_carried=result is Result.CARRIED, is_barred=bar is not None)
+        warn_officers(tx, KIND, decision, member, is_carried=result is Result.CARRIED, is_barred=bar is not None)
 
 
 def _find_result_resting_on(tx: Transaction, facts: DecisionFacts, member: str, *, bars_deputy: bool) -> Result | None:
@@ -374,21 +376,22 @@ def _find_result_resting_on(tx: Transaction, facts: DecisionFacts, member: str, 
     return result if any(judge_votes(terms, other, at=closed_at).result is not result for other in barred) else None
 
 
-def _warn(tx: Transaction, decision: Decision, member: str, *, is_carried: bool, is_barred: bool) -> None:
-    terms, holders = tx.terms_on(decision), tx.holders(decision.body)
-    officers = filter(None, map(holders.get, terms.may_preside))
-    chair = next((person for person in officers if not has_interest(tx, decision.matter, person)), None)
+def warn_officers(
+    tx: Transaction, kind: str, decision: Decision, member: str, *, is_carried: bool, **details: object
+) -> None:
+    """Tell the Chair, who is offered a new vote, and any signatories that a result rests on a member."""
+    terms, body = tx.terms_on(decision), get_body(tx, decision)
     tabled = tx.tabled(decision.id)
     is_in_session = tabled is not None and tabled.meeting == tx.sitting_now(decision.body)
-    offered = (chair,) if chair else tx.officers(decision.body, SECRETARIAT)
-    about = {"member": member, "is_barred": is_barred}
+    offered = list_acting_chairs(tx, body, decision, may=lambda person: not has_interest(tx, decision.matter, person))
+    about = {"member": member, **details}
     for person in offered:
         data = {**about, "offer": "meeting" if is_in_session else _choose_offer(tx, decision.body, person)}
-        notify(tx, KIND, decision, person, f"{decision.id}:{member}", data=data)
+        notify(tx, kind, decision, person, f"{decision.id}:{member}", data=data)
     is_signed_for = terms.decision_class(decision.judged_as).needs_signature and not decision.rescinds
     if is_carried and terms.signature is not None and is_signed_for:
         for person in set(tx.officers(decision.body, terms.signature.office)).difference(offered):
-            notify(tx, KIND, decision, person, f"{decision.id}:{member}", data={**about, "offer": ""})
+            notify(tx, kind, decision, person, f"{decision.id}:{member}", data={**about, "offer": ""})
 
 
 def _choose_offer(tx: Transaction, body_id: str, person: str) -> str:
@@ -472,6 +475,7 @@ def _apply_to_closed_votes(tx: Transaction, matter: str, entry: Conflict | ItemC
 def join_matters(tx: Transaction, source: str, target: str) -> None:
     """Make the matter `source` part of `target`, so that each has the interests and rulings of both."""
     if source != target:
+        share_kept_from(tx, source, target)
         tx.merge_matters(source, target)
         apply_interests(tx, target)
         warn_of_later_bars(tx, target)

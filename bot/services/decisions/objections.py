@@ -22,11 +22,13 @@ from bot.services.decisions.recorded_attendance import (
     said_of,
     told_of,
 )
+from bot.services.participants.acting_chair import list_acting_chairs
 from bot.services.participants.decision_roles import SECRETARIAT
-from bot.services.participants.presiding import presider
+from bot.services.participants.presiding import presides_there
+from bot.services.participants.recusals import recusals_on
 from bot.services.results.denials import denials, is_minuted, is_overruled
 from bot.services.results.disputes import check_withdrawable, dispute_of, is_stopped
-from bot.services.results.facts import DecisionFacts
+from bot.services.results.facts import DecisionFacts, get_body
 from bot.services.results.outcomes import outcome_now
 from bot.services.results.rules_input import apply_denials, load_facts
 from bot.services.shared_writes.messages import announce, is_new_post, notify, refresh_notification
@@ -527,9 +529,10 @@ def _notify_concerned(
 ) -> None:
     """Tell the channel, the recorder, the secretariat and the chair about an objection or its withdrawal."""
     announce(tx, "vote-objected", decision, data, about=about)
-    terms = tx.terms_on(decision)
-    presiding = presider(tx, decision, terms)
-    people = {vote.recorded_by, *tx.officers(decision.body, SECRETARIAT), *([presiding.person] if presiding else [])}
+    people = {vote.recorded_by, *tx.officers(decision.body, SECRETARIAT)}
+    people.update(list_acting_chairs(tx, get_body(tx, decision), decision))
+    if (chair := presides_there(tx, decision)) and chair[1] not in recusals_on(tx, decision.id).people:
+        people.add(chair[1])
     tabled = tx.tabled(decision.id)
     is_meeting_open = tabled is not None and tx.sitting_now(decision.body) == tabled.meeting
     prompt = {**data, "prompt": "meeting" if is_meeting_open else "vote"}

@@ -15,7 +15,7 @@ from bot.rules.facts.findings import Finding, Refusal, Waiting
 from bot.rules.facts.record import Channel
 from bot.rules.parsing.money import STERLING
 from bot.rules.terms.titles import elsewhere_of
-from bot.services.agenda.later_business import choose_confidentiality
+from bot.services.agenda.later_business import choose_confidentiality, hide_false_starts, keep_from
 from bot.services.agenda.pasting import resume_matter
 from bot.services.alternates.applied_mandates import carry_over
 from bot.services.checks.fields import (
@@ -53,7 +53,7 @@ from bot.services.decisions.form import (
 )
 from bot.services.decisions.form_data import Draft, OpenDecision, OpeningBrief, as_kept, as_typed
 from bot.services.decisions.interests import apply_to_decision, join_matters
-from bot.services.decisions.opening_options import BodiesQuery, bodies_to_open_in
+from bot.services.decisions.opening_options import BodiesQuery, bodies_to_open_in, can_start_for_chair
 from bot.services.decisions.proposals import ProposalQuery, build_opening, check_unanswered, take_up
 from bot.services.decisions.reminders import ask_members, with_discussion
 from bot.services.decisions.reopening import (
@@ -73,6 +73,7 @@ from bot.services.interests.suggestions import suggest_on
 from bot.services.ledger.budgets import Balance, OverspendingQuery, read_overspending
 from bot.services.matters.interests import list_heading_matters
 from bot.services.matters.resemblance import Wording
+from bot.services.participants.confidentiality import is_form_kept_from, list_kept_from
 from bot.services.participants.decision_roles import offices
 from bot.services.participants.meeting_roles import find_covered_officer
 from bot.services.results.disputes import waits_for
@@ -98,7 +99,7 @@ from bot.services.results.referrals import is_referred, still_in_dispute
 from bot.services.results.rules_input import load_facts
 from bot.services.results.second_person import has_avoided_rule
 from bot.services.results.ties import check_no_waiting_tie
-from bot.services.results.withdrawals import check_action_withdrawal, check_withdrawal
+from bot.services.results.withdrawals import check_action_withdrawal, explain_withdrawal
 from bot.services.shared_writes.confirmations import hold_action_if_unchecked
 from bot.services.shared_writes.matter_questions import (
     list_covered,
@@ -109,7 +110,7 @@ from bot.services.shared_writes.matter_questions import (
 )
 from bot.services.shared_writes.messages import announce, refresh_card, send_confidential_copies
 from bot.services.shared_writes.refusals import refuse, refuse_in, refuse_unknown
-from bot.services.votes.full_votes import start_as_vote_if_contested
+from bot.services.votes.full_votes import add_unseen_doubts, start_as_vote_if_contested
 from bot.services.votes.petitions import ToBeSeconded, await_seconders
 from storage.facts import Act, Body, Decision, DecisionState, Elector
 from storage.facts.matter_questions import MatterQuestion
@@ -416,14 +417,15 @@ def open_ready(tx: Transaction, command: OpenDecision, found: Ready) -> Opened:
     now, draft = tx.now(), replace(found.draft, matter=matter)
     mistaken = found.withdraws.id if found.withdraws else ""
     decision = enter(tx, found.body, draft, now, after=found.after or command.after, withdraws=mistaken)
-    record_links(tx, found.body, found.links, decision, command.act.person)
+    record_links(tx, found.body, add_unseen_doubts(tx, decision, found.links), decision, command.act.person)
     attach_confirmations(tx, command, decision)
     attach_papers(tx, decision, list_papers(tx, with_files_stored(tx, command)))
     take_up(tx, command.proposal, decision)
     ask_members(tx, decision)
-    if found.withdraws is not None:
+    hide_false_starts(tx, decision, found.withdraws)
+    if mistaken and (action := tx.decision(mistaken)) is not None:
         reason = clean_text(command.withdrawal_reason, lines=True)
-        withdraw_action(tx, found.withdraws, by=command.act.person, reason=reason, corrected_as=decision.ref)
+        withdraw_action(tx, action, by=command.act.person, reason=reason, corrected_as=decision.ref)
     if draft.closes_at is None:
         declare_registered_interests(tx, decision, now)
         hold_action_if_unchecked(tx, decision)
@@ -465,6 +467,7 @@ def enter(
     ):
         origin["deputy_for"] = officer
     tx.log(body.id, "slack:decision:opened", {**build_opening_log_entry(tx, decision), **origin}, decision=decision.id)
+    decision = _keep_from_readers(tx, decision, draft, earlier)
     tx.checkpoint(body.id)
     keep_funding(tx, decision, draft)
     decision = carry_spending(tx, decision, tabling)
@@ -479,6 +482,15 @@ def enter(
     if decision.channel is not Channel.MEETING and (decision.closes_at is None or decision.closes_at > now):
         suggest_on(tx, decision, now)
     return decision
+
+
+def _keep_from_readers(tx: Transaction, decision: Decision, draft: Draft, earlier: Decision | None) -> Decision:
+    """Keep a new decision from the people in its draft, and as the one that it follows is, if in another matter."""
+    people = set((draft.kept_from or "").split())
+    if earlier is not None and earlier.matter != decision.matter:
+        people |= list_kept_from(tx, earlier)
+    keep_from(tx, decision, people)
+    return replace(decision, kept_from=" ".join(sorted(people)) or None)
 
 
 def _choose_matter(tx: Transaction, decision: Decision, named: str, earlier: Decision | None) -> str:
@@ -542,22 +554,22 @@ def withdraw_decision(tx: Transaction, command: WithdrawDecision) -> Withdrawn |
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
         return refuse_unknown("no-such-decision")
-    terms, person = tx.terms_on(decision), command.act.person
-    roles = offices(tx, decision, terms, person)
-    if (finding := check_withdrawal(tx, load_facts(tx, decision), terms, person, roles)) is not None:
+    person = command.act.person
+    if (finding := explain_withdrawal(tx, decision, person)) is not None:
         return refuse(tx, "withdrawal", finding, decision)
     reason = clean_text(command.reason, lines=True)
     if (problem := check_words(reason, name="reason", limit=REASON_LIMIT)) is not None:
         return FieldErrors(errors={"reason": problem})
     is_action = decision.state is DecisionState.CLOSED
+    roles = offices(tx, decision, tx.terms_on(decision), person)
+    can_start = not roles.isdisjoint({Role.OPENER, Role.CHAIR}) or can_start_for_chair(tx, decision, person)
     (withdraw_action if is_action else take_back)(tx, decision, by=command.act.person, reason=reason)
-    can_restart = decision.channel is Channel.REMOTE and not roles.isdisjoint({Role.OPENER, Role.CHAIR})
     return Withdrawn(
         decision=decision.id,
         ref=decision.ref,
         title=decision.title,
         is_chairs_action=is_action,
-        can_restart=can_restart,
+        can_restart=can_start and decision.channel is Channel.REMOTE,
     )
 
 
@@ -571,7 +583,8 @@ def take_back(tx: Transaction, decision: Decision, *, by: str, reason: str, is_r
     data = {"ref": decision.ref, "reason": tx.text(reason), **cause}
     tx.log(decision.body, "slack:decision:withdrawn", data, decision=decision.id)
     announce(tx, "withdrawn", decision, {"by": by, "reason": reason, **cause})
-    tell_those_who_acted(tx, "withdrawn", decision, {"by": by, "reason": reason, **cause})
+    opener = [decision.opened_by] if by and decision.channel is Channel.REMOTE else []
+    tell_those_who_acted(tx, "withdrawn", decision, {"by": by, "reason": reason, **cause}, besides=opener)
     send_confidential_copies(tx, decision)
 
 
@@ -628,6 +641,8 @@ def answer_matter_question(tx: Transaction, command: AnswerMatterQuestion) -> Ma
 def _can_review(tx: Transaction, body: Body, question: MatterQuestion, person: str) -> bool:
     earlier, later = find_occasion(tx, question.earlier), find_occasion(tx, question.later)
     if earlier is None:
+        return False
+    if is_form_kept_from(tx, body.id, question.form, person):
         return False
     return person in list_reviewers(tx, body, earlier, later, besides=question.interested_person)
 
@@ -740,6 +755,8 @@ def start_proposal(
     """Open the proposal's decision. Field errors say why it can no longer be started as it is."""
     proposal = tx.get(Proposal, command.proposal)
     if proposal is None or proposal.route == BY_MEETING:
+        return refuse_unknown("no-such-offer")
+    if is_form_kept_from(tx, proposal.body, proposal.form, command.act.person):
         return refuse_unknown("no-such-offer")
     (opening,) = bodies_to_open_in(tx, BodiesQuery(act=command.act, body=proposal.body))
     if not opening.may_open.met:

@@ -12,12 +12,18 @@ from bot.services.decisions.form import explain_to_deputy
 from bot.services.decisions.form_data import OpeningBrief
 from bot.services.decisions.proposals import may_open_some, openers
 from bot.services.ledger.budgets import budgets_now, find_ended_budget
+from bot.services.participants.acting_chair import could_act, list_acting_chairs
 from bot.services.participants.body_roles import bodies_of, body_asked
 from bot.services.participants.cover import can_vice_chair_act
 from bot.services.participants.decision_roles import SECRETARIAT
-from bot.services.participants.meeting_roles import list_opening_actors
+from bot.services.participants.kept_out import (
+    offer_for_new,
+)
+from bot.services.participants.meeting_roles import list_covered_offices, list_opening_actors
+from bot.services.results.facts import get_body
+from bot.services.results.withdrawals import acts_for_opener
 from bot.terms.countries import bank_holidays
-from storage.facts import Act, Body
+from storage.facts import Act, Body, Decision
 from storage.transaction import Transaction
 
 
@@ -66,6 +72,7 @@ def _describe_opening(tx: Transaction, body: Body, person: str, way: Channel, af
         today=now.astimezone(ZoneInfo(terms.time_zone)).date(),
         proposes=way is Channel.REMOTE and can_propose,
         can_vote_instead=way is Channel.URGENT and bool(vote.met or can_propose),
+        kept_out=offer_for_new(tx, body.id, earlier),
     )
 
 
@@ -77,6 +84,25 @@ def may_open_in(tx: Transaction, body: Body, person: str, way: Channel) -> Findi
     findings = [may_open_some(terms, actor, way, chair_away=is_away) for actor in capacities]
     finding = next((finding for finding in findings if finding.met), findings[0])
     return explain_to_deputy(tx, body, person, way, finding)
+
+
+def can_start_for_chair(tx: Transaction, decision: Decision, person: str) -> bool:
+    """Return whether a person may start a vote, and acts for the Chair on this decision or has her powers as deputy."""
+    body = get_body(tx, decision)
+    if not could_act(tx, body, person) or not may_open_in(tx, body, person, Channel.REMOTE).met:
+        return False
+    if list_covered_offices(tx, body.id, tx.terms(body.terms), person):
+        return bool(list_acting_chairs(tx, body, decision, may=lambda other: other == person))
+    return person in list_acting_chairs(tx, body, decision)
+
+
+def can_restart_for_chair(tx: Transaction, decision: Decision, person: str) -> bool:
+    """Return whether a person may correct an open vote for an absent Chair. Unless her deputy, it must be her vote."""
+    body = get_body(tx, decision)
+    if not can_start_for_chair(tx, decision, person):
+        return False
+    is_deputy = bool(list_covered_offices(tx, body.id, tx.terms(body.terms), person))
+    return is_deputy or acts_for_opener(tx, decision, person)
 
 
 def _default_deadline(terms: Terms, soonest: datetime, now: datetime) -> datetime | None:

@@ -30,8 +30,12 @@ from bot.services.decisions.form import FIELD_OF, check_room, permitted, read_dr
 from bot.services.decisions.form_data import OpenDecision
 from bot.services.ledger.spending import NO_BUDGET, list_offered_budgets
 from bot.services.participants.body_roles import roles_in
+from bot.services.participants.confidentiality import is_form_kept_from
 from bot.services.participants.cover import find_away
 from bot.services.participants.decision_roles import ROLE_SECRETARIAT, SECRETARIAT
+from bot.services.participants.kept_out import (
+    KEPT_FROM,
+)
 from bot.services.participants.meeting_roles import add_deputies
 from bot.services.shared_writes.messages import notify_about_body, retire_closed_request
 from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
@@ -41,7 +45,7 @@ from storage.message_keys import make_key, name_sent_proposal
 from storage.queries.inbox import service_result
 from storage.transaction import Transaction
 
-ANSWERS = ("class", "money", "plan_line", "reason", "consulted", "confidential")
+ANSWERS = ("class", "money", "plan_line", "reason", "consulted", "confidential", KEPT_FROM)
 """The further questions about a vote. Most are asked only if it needs them."""
 _SHOWN_ANSWERS = ("closes_at", "zone", "money", "type", "plan_line", "consulted")
 ASKED_LATER = "-"
@@ -93,12 +97,16 @@ class ProposalDeclined:
     proposal: str
 
 
-def openers(tx: Transaction, body: Body) -> tuple[str, ...]:
-    """Return the members, secretaries and deputies whom the terms allow to start a vote between meetings."""
+def openers(tx: Transaction, body: Body, answers: Mapping[str, object] | None = None) -> tuple[str, ...]:
+    """Return the members, secretaries and deputies whom the terms allow to start a vote between meetings.
+
+    With a proposal's `answers`, leave out any secretary whom it is kept from.
+    """
     terms = tx.terms(body.terms)
     people = (person for seat, person in tx.holders(body.id).items() if person and may_open_some(terms, seat).met)
     secretaries = tx.officers(body.id, SECRETARIAT) if may_open_some(terms, ROLE_SECRETARIAT).met else ()
-    return tuple(dict.fromkeys((*add_deputies(tx, body.id, terms, people), *secretaries)))
+    readers = (person for person in secretaries if not is_form_kept_from(tx, body.id, answers, person))
+    return tuple(dict.fromkeys((*add_deputies(tx, body.id, terms, people), *readers)))
 
 
 def may_open_some(terms: Terms, by: str | None, way: Channel = Channel.REMOTE, *, chair_away: bool = False) -> Finding:
@@ -116,7 +124,7 @@ def propose(tx: Transaction, command: Propose) -> Proposed | FieldErrors | Refus
         return refuse_unknown("no-such-body")
     terms = tx.terms(body.terms)
     finding = check_role("proposal", roles_in(tx, body, command.act.person), terms)
-    recipients = openers(tx, body)
+    recipients = openers(tx, body, command.answers)
     if finding is None and not recipients:
         allowed = may_open_some(terms, terms.chair)
         finding = not_met(terms, "nobody-to-open", "opening") if allowed.met else allowed
@@ -204,6 +212,7 @@ def build_opening(terms: Terms, proposal: Proposal, act: Act) -> OpenDecision:
         reason=proposal.get_answer("reason"),
         consulted=proposal.get_answer("consulted"),
         confidential=proposal.get_answer("confidential"),
+        kept_from=tuple(filter(None, proposal.get_answer(KEPT_FROM).split(","))),
         proposal=proposal.id,
         can_ask=True,
     )
@@ -226,9 +235,9 @@ def warn_proposers(tx: Transaction, body_id: str) -> None:
     proposals = [proposal for proposal in tx.proposals_open(body_id) if proposal.route != BY_MEETING]
     if not proposals or (body := tx.body(body_id)) is None:
         return
-    asked = openers(tx, body)
-    if asked and find_away(tx, body.id).issuperset(asked):
-        for proposal in proposals:
+    for proposal in proposals:
+        asked = openers(tx, body, proposal.form)
+        if asked and find_away(tx, body.id).issuperset(asked):
             _send_receipt(tx, body, proposal, asked, are_away=True)
 
 
@@ -241,7 +250,8 @@ def decline(tx: Transaction, command: DeclineProposal) -> ProposalDeclined | Fie
         return refuse_unknown("no-such-offer")
     terms = tx.terms(body.terms)
     finding = None
-    if command.act.person not in (openers(tx, body) or tx.officers(body.id, SECRETARIAT)):  # It is then their task.
+    # If no one can start it, it is the secretaries' task.
+    if command.act.person not in (openers(tx, body, proposal.form) or tx.officers(body.id, SECRETARIAT)):
         finding = may_open_some(terms, None)
     elif proposal.answered_at is not None:
         finding = not_met(terms, "proposal-answered", "opening")
@@ -323,7 +333,7 @@ def _answer(tx: Transaction, body: Body, answered: Proposal, *, by: str, vote: D
 
 def _notify_openers(tx: Transaction, body: Body, proposal: Proposal, ref: str = "") -> None:
     """Send a proposal to the people who may start a vote on it, or update their messages once it is answered."""
-    for person in openers(tx, body):
+    for person in openers(tx, body, proposal.form):
         notify_about_body(
             tx,
             "proposal-made",
@@ -340,8 +350,8 @@ def reassign_proposals(tx: Transaction, body_id: str, person: str) -> None:
     proposals = [proposal for proposal in tx.proposals_open(body_id) if proposal.route != BY_MEETING]
     if not proposals or (body := tx.body(body_id)) is None:
         return
-    can_answer = person in openers(tx, body)
     for proposal in proposals:
+        can_answer = person in openers(tx, body, proposal.form)
         if can_answer:
             retire_closed_request(tx, "proposal-made", proposal.id, person, flag="moved")
         if can_answer or tx.posted_at(make_key("proposal-made", proposal.id, person)):
@@ -379,7 +389,7 @@ def proposal_to_open(tx: Transaction, query: ProposalQuery) -> Proposal | None:
         proposal is None
         or body is None
         or proposal.answered_at is not None
-        or query.act.person not in openers(tx, body)
+        or query.act.person not in openers(tx, body, proposal.form)
     ):
         return None
     return proposal

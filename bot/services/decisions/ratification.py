@@ -7,12 +7,13 @@ from dataclasses import replace
 from bot.rules.facts.findings import Result
 from bot.services.decisions.outdated_notices import list_current_notices, update_notice
 from bot.services.decisions.recorded_attendance import apply_earlier_denials, tell_ratified
+from bot.services.participants.acting_chair import list_acting_chairs
 from bot.services.participants.decision_roles import SECRETARIAT
 from bot.services.participants.meeting_facts import MeetingFacts, is_held
-from bot.services.participants.seats import seated_under, signing_under
+from bot.services.participants.seats import signing_under
 from bot.services.results.disputes import disputed
 from bot.services.results.doubts import list_awaited_deputies
-from bot.services.results.facts import DecisionFacts
+from bot.services.results.facts import DecisionFacts, get_body
 from bot.services.results.meeting_records import has_waiting_refusal, read_held_answer
 from bot.services.results.outcomes import outcome_now
 from bot.services.results.ratification_meetings import is_meeting_over, list_prompted
@@ -118,9 +119,8 @@ def send_stop_notices(
     tx: Transaction, decision: Decision, meeting: Meeting, occasion: str, *, is_unconfirmed: bool = False
 ) -> None:
     """Tell the channel and everyone who could act on a decision to stop. Each is told once for each `occasion`."""
-    terms = tx.terms_on(decision)
-    chair = seated_under(tx, decision.body, terms).get(terms.chair or "")
-    data: dict[str, object] = {"held_at": meeting.held_at.isoformat(), "chair": chair or ""}
+    chair = next(iter(list_acting_chairs(tx, get_body(tx, decision), decision)), "")
+    data: dict[str, object] = {"held_at": meeting.held_at.isoformat(), "chair": chair}
     data |= {"unconfirmed": True} if is_unconfirmed else {}
     announce(tx, "not-ratified", decision, data, about=f"{decision.id}:{occasion}")
     for person in _list_stopped(tx, decision):

@@ -14,6 +14,7 @@ from bot.rules.facts.record import Channel
 from bot.rules.forecast.progress import outlook
 from bot.rules.terms.parts import Terms
 from bot.services.checks.permissions import Role, check_permission
+from bot.services.participants.acting_chair import list_acting_chairs
 from bot.services.participants.attendance_history import missed_by
 from bot.services.participants.contacts import is_crowd, select_outside, when_awake
 from bot.services.participants.decision_roles import offices
@@ -30,18 +31,25 @@ from bot.services.results.periods import (
     puts_proposal,
 )
 from bot.services.results.rules_input import build_record, load_facts
-from bot.services.results.voters import list_other_deputies, owing, reminder_key, unused_proxies
+from bot.services.results.voters import (
+    list_other_deputies,
+    map_awaited_proxies,
+    map_unused_proxies,
+    owing,
+    reminder_key,
+)
 from bot.services.shared_writes.messages import (
     describe_body,
     list_members,
     notify,
     notify_about_body,
+    retire_request,
     send_confidential_copies,
 )
 from bot.services.shared_writes.refusals import refuse, refuse_unknown
 from bot.services.shared_writes.ruling_requests import missing_rulings
 from bot.terms.countries import bank_holidays
-from storage.facts import Act, Body, Decision, DecisionState
+from storage.facts import Act, Body, Decision, DecisionState, LodgedProxy
 from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 from storage.transaction import Transaction
@@ -61,6 +69,10 @@ DISCUSSION = "discussion"
 """The reminder slot for the request to read a proposal."""
 
 WARNING = "quorum-warning"
+
+PROXY_REQUEST = "proxy-ballot"
+STOOD_DOWN = "is_stood_down"
+"""Marks the request of a proxy's holder who is not needed now, so that they get a new one if that changes."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -148,6 +160,50 @@ def _map_silent_by_email(tx: Transaction, decision: Decision) -> dict[str, str]:
     return {person: seats[person] for person in select_outside(tx, seats)}
 
 
+def ask_proxy_holders(tx: Transaction, decision: Decision) -> None:
+    """Ask each holder of a free proxy who is now needed on an open vote. Running it again sends nothing.
+
+    A holder in reserve is left to the reminder, unless none is to come.
+    """
+    if decision.state is not DecisionState.OPEN or (decision.closes_at and decision.closes_at <= tx.now()):
+        return
+    free = [proxy for proxy in tx.proxies(decision.id) if proxy.instruction is None and proxy.holder_person]
+    if not free:
+        return
+    terms, facts = tx.terms_on(decision), load_facts(tx, decision)
+    awaited, cast = map_awaited_proxies(terms, facts).items(), {vote.proxy for vote in facts.proxy_votes}
+    needed = {
+        proxy.id for proxy, voter in awaited if not (voter.reserve and _find_first_reminder(terms, decision, proxy))
+    }
+    for proxy in free:
+        key = make_key(PROXY_REQUEST, proxy.id, proxy.holder_person)
+        request = tx.message(key)
+        is_stood_down = request is not None and STOOD_DOWN in request.data
+        if proxy.id in needed and (is_stood_down or not tx.has_message(key)):
+            retire_request(tx, PROXY_REQUEST, proxy.id, proxy.holder_person)
+            data = {"proxy": proxy.id}
+            notify(tx, PROXY_REQUEST, decision, proxy.holder_person, proxy.id, data=data, anew=is_stood_down)
+        elif request is not None and not is_stood_down and proxy.id not in needed | cast:
+            tx.amend_message(key, {STOOD_DOWN: True})
+
+
+def list_asked_proxies(terms: Terms, facts: DecisionFacts, now: datetime) -> list[LodgedProxy]:
+    """Return the free proxies whose holders are asked to cast them now. One in reserve is, from the first reminder."""
+    return [
+        proxy
+        for proxy, voter in map_unused_proxies(terms, facts).items()
+        if not voter.reserve or (_find_first_reminder(terms, facts.decision, proxy) or now) <= now
+    ]
+
+
+def _find_first_reminder(terms: Terms, decision: Decision, proxy: LodgedProxy) -> datetime | None:
+    """Return the time of the first reminder since a proxy could be cast, or None if the vote has no more."""
+    since = max(filter(None, (proxy.lodged_at, proxy.answered_at, decision.votes_from)))
+    scheduled = [at for _, at in reminder_times(terms, decision) if at > since]
+    manual = [decision.reminded_at] if decision.reminded_at and decision.reminded_at >= since else []
+    return min(scheduled + manual) if scheduled else None
+
+
 def repeat_requests(tx: Transaction, body: str, person: str, occasion: str) -> None:
     """Ask someone again for each vote that they owe, because the first request may not have reached them.
 
@@ -157,7 +213,7 @@ def repeat_requests(tx: Transaction, body: str, person: str, occasion: str) -> N
         if decision.state is not DecisionState.OPEN or decision.closes_at is None or decision.closes_at <= tx.now():
             continue
         unsent = [message for message in tx.messages_to(person, body, decision.id) if not message.sent_ts]
-        for request in list_vote_reminders(tx.terms_on(decision), load_facts(tx, decision)):
+        for request in list_vote_reminders(tx.terms_on(decision), load_facts(tx, decision), tx.now()):
             if request.person != person:
                 continue
             if old := next((message for message in unsent if message.kind in {request.kind, "matter-told"}), None):
@@ -237,7 +293,7 @@ def queue_vote_reminders(tx: Transaction, facts: DecisionFacts, terms: Terms, sl
 
     If very many votes are outstanding, post a single reminder in the channel instead.
     """
-    reminders = list_vote_reminders(terms, facts)
+    reminders = list_vote_reminders(terms, facts, tx.now())
     if is_large := is_crowd(reminders):
         remind_all(tx, facts.decision, slot)
     for conflict in () if is_large else missing_rulings(facts):
@@ -264,16 +320,15 @@ def choose_send_time(tx: Transaction, decision: Decision, person: str) -> dateti
     return when_awake(tx, person, tx.terms_on(decision), now, latest)
 
 
-def list_vote_reminders(terms: Terms, facts: DecisionFacts) -> list[Asked]:
-    """List a reminder for each seat that has not voted or responded, and for each proxy that has not been used."""
+def list_vote_reminders(terms: Terms, facts: DecisionFacts, now: datetime) -> list[Asked]:
+    """List a reminder for each seat that has not voted or responded, and for each proxy whose holder is asked."""
     votes = [Asked("reminder", seat, person, {"seat": seat}) for seat, person in owing(terms, facts)]
     votes += [
         Asked("reminder", f"{seat}:{deputy}", deputy, {"seat": seat})
         for seat, deputy in list_other_deputies(terms, facts)
     ]
-    return votes + [
-        Asked("proxy-reminder", proxy.id, proxy.holder_person, {"proxy": proxy.id}) for proxy in unused_proxies(facts)
-    ]
+    proxies = list_asked_proxies(terms, facts, now)
+    return votes + [Asked("proxy-reminder", proxy.id, proxy.holder_person, {"proxy": proxy.id}) for proxy in proxies]
 
 
 def queue_vote_reminder(tx: Transaction, decision: Decision, asked: Asked, slot: str, not_before: datetime) -> None:
@@ -321,7 +376,7 @@ def remind_now(tx: Transaction, command: RemindNow) -> RemindedNow | Refusal:
     )
     if is_acting or (presiding is not None and presiding.person == person):
         roles |= {Role.PRESIDING}
-    reminders = _list_recipients(terms, facts, person)
+    reminders = _list_recipients(terms, facts, person, now)
     if (finding := _check_may_remind(terms, facts, roles, reminders, now)) is not None:
         return refuse(tx, "reminding", finding, decision)
 
@@ -342,7 +397,7 @@ def remind_now(tx: Transaction, command: RemindNow) -> RemindedNow | Refusal:
 def may_remind(terms: Terms, facts: DecisionFacts, roles: frozenset[Role], person: str, now: datetime) -> bool:
     """Return whether a person with these roles may send reminders about the decision now."""
     is_allowed = check_permission("reminding", roles, decision=facts.decision, terms=terms, now=now) is None
-    return is_allowed and bool(_list_recipients(terms, facts, person))
+    return is_allowed and bool(_list_recipients(terms, facts, person, now))
 
 
 def _check_may_remind(
@@ -357,9 +412,10 @@ def _check_may_remind(
     return None
 
 
-def _list_recipients(terms: Terms, facts: DecisionFacts, person: str) -> list[Asked]:
-    """List the outstanding vote reminders, except any for the person who is sending them."""
-    return [reminder for reminder in list_vote_reminders(terms, facts) if reminder.person != person]
+def _list_recipients(terms: Terms, facts: DecisionFacts, person: str, now: datetime) -> list[Asked]:
+    """List the reminders that a person would send to others now. They reach holders in reserve too."""
+    reminded = replace(facts, decision=replace(facts.decision, reminded_at=now))
+    return [reminder for reminder in list_vote_reminders(terms, reminded, now) if reminder.person != person]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -467,12 +523,14 @@ def _lacks_votes(tx: Transaction, facts: DecisionFacts) -> bool:
 def _list_warnings(tx: Transaction, facts: DecisionFacts) -> dict[str, Mapping[str, object]]:
     """Return each recipient's message data. The channel is not told how a confidential vote's quorum stands."""
     decision, terms, roles = facts.decision, tx.terms_on(facts.decision), frozenset({Role.PRESIDING})
+    body, people = get_body(tx, decision), list[str]()
+    for able in (list_vote_chairs(tx, decision), list_vote_managers(tx, decision)):  # To remind, and to extend.
+        people += list_acting_chairs(tx, body, decision, may=able.__contains__)
     warnings: dict[str, Mapping[str, object]] = {
-        person: {"can_remind": may_remind(terms, facts, roles, person, tx.now())}
-        for person in (*list_vote_chairs(tx, decision), *list_vote_managers(tx, decision))
+        person: {"can_remind": may_remind(terms, facts, roles, person, tx.now())} for person in people
     }
     if decision.confidential is None:
-        warnings[get_body(tx, decision).channel] = {}
+        warnings[body.channel] = {}
     return warnings
 
 

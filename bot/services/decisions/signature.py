@@ -18,11 +18,12 @@ from bot.rules.terms.parts import Terms
 from bot.services.checks.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.checks.permissions import check_permission, not_met
 from bot.services.decisions.spending_notices import list_spending_proposers
+from bot.services.matters.kept_out import is_kept_out
+from bot.services.participants.acting_chair import list_acting_chairs
 from bot.services.participants.attendance import not_sent
 from bot.services.participants.contacts import clocks_of, list_outside
 from bot.services.participants.decision_roles import ROLE_SIGNATORY, offices
-from bot.services.participants.presiding import presider
-from bot.services.participants.seats import seated_under, signing_under
+from bot.services.participants.seats import signing_under
 from bot.services.results.disputes import disputed, waits_for
 from bot.services.results.facts import DecisionFacts, get_body, is_casting_vote_disowned, is_decided_alone
 from bot.services.results.outcomes import outcome_now
@@ -167,7 +168,8 @@ def _has_taken_part(facts: DecisionFacts, person: str) -> bool:
 
 def signatories(tx: Transaction, terms: Terms, facts: DecisionFacts) -> tuple[str, ...]:
     """Return the authorised signatories who may sign this decision, in the order in which they were named."""
-    named = signing_under(tx, facts.decision.body, terms)
+    signing = signing_under(tx, facts.decision.body, terms)
+    named = (person for person in signing if not is_kept_out(tx, facts.decision, person))
     return tuple(person for person in named if bar_to_signing(terms, facts, person) is None)
 
 
@@ -186,8 +188,8 @@ def ask_signatories(tx: Transaction, facts: DecisionFacts) -> None:
     if eligible and decision.veto_until is None:
         _start_veto(tx, decision, find_release_time(tx, decision) or tx.now())
     if not eligible:
-        body, presiding = get_body(tx, decision), presider(tx, decision, terms)
-        people = {*naming_of(tx, body, terms).people, *([presiding.person] if presiding else [])}
+        body = get_body(tx, decision)
+        people = {*naming_of(tx, body, terms).people, *list_acting_chairs(tx, body, decision)}
         for person in sorted(people):
             notify(tx, "signatory-missing", decision, person, decision.id)
 
@@ -239,11 +241,10 @@ def _announce_signature(tx: Transaction, facts: DecisionFacts, data: Mapping[str
     about = f"{decision.id}:{now.isoformat()}"
     if not data["signed"]:
         announce(tx, "signature-given", decision, data, about=about)
-    terms = tx.terms_on(decision)
-    person = seated_under(tx, decision.body, terms).get(terms.chair) if terms.chair else None
+    chairs = list_acting_chairs(tx, get_body(tx, decision), decision)
     decider = decision.opened_by if is_decided_alone(tx, decision) and not data["signed"] else None
     proposers = _list_proposers_to_tell(tx, facts, is_signed=bool(data["signed"]))
-    for recipient in sorted({*filter(None, (person, decider)), *proposers} - {tx.act.person}):
+    for recipient in sorted({*chairs, *filter(None, [decider]), *proposers} - {tx.act.person}):
         notify(tx, "signature-given", decision, recipient, about, data=data)
     redraw_signing(tx, facts)
 

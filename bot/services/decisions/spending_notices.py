@@ -1,4 +1,4 @@
-"""Tell people when spending must stop or may resume, and ask how much was already committed."""
+"""Tell people when spending must stop, may resume or has a replacement, and ask how much was already committed."""
 
 from dataclasses import dataclass
 
@@ -8,19 +8,17 @@ from bot.services.checks.fields import FieldErrors, get_currency, parse_amount, 
 from bot.services.checks.permissions import check_role, not_met
 from bot.services.decisions.budgets import sum_written
 from bot.services.ledger.spending import find_account, is_committed_amount_due
+from bot.services.participants.acting_chair import list_acting_chairs
 from bot.services.participants.body_roles import get_officer_roles, those_presiding
 from bot.services.participants.confidentiality import can_read_decision
 from bot.services.participants.contacts import is_crowd
-from bot.services.participants.cover import find_away
-from bot.services.participants.decision_roles import SECRETARIAT
 from bot.services.participants.seats import signing_under
 from bot.services.participants.viewers import get_viewer_roles
 from bot.services.results.disputes import is_in_force
 from bot.services.results.facts import get_body, is_spending
 from bot.services.results.how_reached import list_proposers
-from bot.services.results.outcomes import ended, list_replacements, list_versions
+from bot.services.results.outcomes import ended, get_closing_order, list_versions, would_end
 from bot.services.results.rules_input import load_facts
-from bot.services.results.status import DecisionStatus, State
 from bot.services.results.write_ups import RECEIPT, SPENDING_NOTICE, SUMMARY
 from bot.services.shared_writes.messages import notify
 from bot.services.shared_writes.refusals import refuse, refuse_unknown
@@ -33,6 +31,10 @@ from storage.queries.inbox import service_result
 from storage.transaction import Transaction
 
 REQUEST = "committed-request"
+OVERTAKEN = "is_overtaken"
+"""Marks a notice whose reader has a newer one."""
+REPLACEMENT_NOTICE = "spending-starts"
+"""A transaction's messages are sent in the order of their keys, so this follows the notice to stop."""
 
 _REJECTED = frozenset({Result.LOST, Result.REFERRED, Result.DISPUTED})
 
@@ -58,18 +60,20 @@ def _list_responsible(tx: Transaction, decision: Decision) -> set[str]:
     people = set(signing_under(tx, decision.body, terms))
     if signature is not None and signature.signed:
         people.add(signature.person)
-    return people.union(those_presiding(tx, get_body(tx, decision)), list_spending_proposers(tx, decision))
+    body = get_body(tx, decision)
+    people.update(those_presiding(tx, body), list_acting_chairs(tx, body, decision))  # She is told even while away.
+    return people.union(list_spending_proposers(tx, decision))
 
 
 def list_spending_proposers(tx: Transaction, decision: Decision) -> list[str]:
     """Return those who proposed the spending, still belong to the committee and may read the decision."""
     if not (decision.names_spending or tx.terms_on(decision).classes[decision.judged_as].financial):
         return []
-    return [
-        person
-        for person in list_proposers(tx, decision)
-        if get_viewer_roles(tx, decision.body, person) and can_read_decision(tx, decision, person)
-    ]
+    return [person for person in list_proposers(tx, decision) if _can_read(tx, decision, person)]
+
+
+def _can_read(tx: Transaction, decision: Decision, person: str) -> bool:
+    return bool(get_viewer_roles(tx, decision.body, person)) and can_read_decision(tx, decision, person)
 
 
 def _list_result_recipients(tx: Transaction, decision: Decision) -> set[str]:
@@ -96,32 +100,46 @@ def _list_told_in_room(tx: Transaction, decision: Decision) -> set[str]:
     return set() if is_crowd(people) else people
 
 
-def _list_untold(tx: Transaction, decision: Decision) -> set[str]:
-    """Return the people, and the channel, that need a notice because no other new message gives them the change.
+def _list_newly_told(tx: Transaction, decision: Decision) -> set[str]:
+    """Return those who get the change in this transaction, in a message that they can't turn off."""
+    return {reader for kind in list_kinds(Spending.ANNOUNCES_CHANGE) for reader in tx.newly_told(decision.id, kind)}
+
+
+def announce_permission(tx: Transaction, decision: Decision) -> None:
+    """Say that spending must stop or may resume. That is sent at once, even if a meeting holds its other messages.
 
     The channel is never told that a confidential decision allows spending.
     """
     readers = list_spenders(tx, decision)
     if is_spending(tx, decision) and decision.confidential is None:
-        readers |= {get_body(tx, decision).channel} - tx.newly_told(decision.id, list_kinds(Spending.TELLS_CHANNEL))
-    return readers - tx.newly_told(decision.id, list_kinds(Spending.ANNOUNCES_CHANGE))
-
-
-def tell_to_stop(tx: Transaction, decision: Decision, status: DecisionStatus) -> None:
-    """Send the notice to stop at once, even if a meeting is still holding its other messages."""
-    readers = _list_untold(tx, decision) - {decision.withdrawn_by or ""}
-    successor = next((later for later in list_replacements(tx, decision) if later.ref == status.successor), None)
-    if successor is not None and status.state is State.RESCINDED:  # Its result says so to everyone else.
-        readers -= tx.newly_told(successor.id, {"result", "result-notice"}) - _list_responsible(tx, decision)
+        readers.add(get_body(tx, decision).channel)
+    for kind in (SPENDING_NOTICE, REPLACEMENT_NOTICE):  # Each would otherwise be edited into a copy of the new one.
+        for notice in tx.status_messages(decision.id, kind):
+            if notice.to in readers and not notice.data.get(OVERTAKEN):
+                tx.replace_message_data(notice.key, {**notice.data, OVERTAKEN: True})
     about = name_repeat(decision.id, tx.new_id())
-    for reader in sorted(readers):
+    for reader in sorted(readers - _list_newly_told(tx, decision)):
         notify(tx, SPENDING_NOTICE, decision, reader, about)
 
 
-def tell_to_resume(tx: Transaction, decision: Decision) -> None:
-    about = name_repeat(decision.id, tx.new_id())
-    for reader in sorted(_list_untold(tx, decision)):
-        notify(tx, SPENDING_NOTICE, decision, reader, about)
+def announce_replacement(tx: Transaction, decision: Decision) -> None:
+    """Tell those who were told to stop an earlier version, and who may read this one, that its spending can start."""
+    stopped: set[str] = set()
+    for version in list_versions(tx, decision):
+        if get_closing_order(version) < get_closing_order(decision) and would_end(tx, decision, version):
+            stopped |= _list_told_to_stop(tx, version)
+    readers = {person for person in tx.people(stopped) if _can_read(tx, decision, person)}
+    if decision.confidential is None:
+        readers |= stopped & {get_body(tx, decision).channel}
+    for reader in sorted(readers - _list_newly_told(tx, decision)):
+        notify(tx, REPLACEMENT_NOTICE, decision, reader, decision.id)
+
+
+def _list_told_to_stop(tx: Transaction, earlier: Decision) -> set[str]:
+    """Return who was told of a change to a decision that has ended. A chair's action announces its own withdrawal."""
+    change = Spending.ANNOUNCES_CHANGE if earlier.withdrawn_at else Spending.CHANGES_RESULT
+    told = {message.to for message in tx.lock_messages(decision=earlier.id) if has_trait(message.kind, change)}
+    return told | _list_newly_told(tx, earlier)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -151,10 +169,10 @@ def ask_committed(tx: Transaction, decision: Decision) -> None:
 
 
 def list_asked(tx: Transaction, decision: Decision) -> tuple[str, ...]:
-    """Return the Chair and, while they are away, the secretaries. A deputy has no power over budgets."""
-    chairs = those_presiding(tx, get_body(tx, decision))
-    is_away = find_away(tx, decision.body).issuperset(chairs)
-    return tuple(dict.fromkeys((*chairs, *(tx.officers(decision.body, SECRETARIAT) if is_away else ()))))
+    """Return the first who acts for the Chair and may record it. A deputy has no power over budgets."""
+    body = get_body(tx, decision)
+    terms = tx.terms(body.terms)
+    return list_acting_chairs(tx, body, decision, may=lambda who: bool(get_officer_roles(tx, body.id, terms, who)))
 
 
 def record_committed(tx: Transaction, command: RecordCommitted) -> CommittedRecorded | Refusal | FieldErrors:

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from bot.rules.facts.findings import Result, Waiting
 from bot.services.decisions import signature, spending_notices
-from bot.services.decisions.spending_notices import tell_to_resume, tell_to_stop
+from bot.services.decisions.spending_notices import announce_permission, announce_replacement
 from bot.services.ledger.spending import is_committed_amount_due
 from bot.services.results.facts import is_spending
 from bot.services.results.rules_input import load_facts
@@ -25,6 +25,7 @@ from storage.transaction import Transaction
 
 def announce_changes(tx: Transaction, decisions: Iterable[str]) -> None:
     """Compare each decision with what people were last told, and tell them of any difference."""
+    started = []
     for ident in decisions:
         # This is read before the record, so that a change committed in between can't be taken for its reversal.
         before = tx.get(AnnouncedState, ident)
@@ -36,8 +37,15 @@ def announce_changes(tx: Transaction, decisions: Iterable[str]) -> None:
         )
         status = read_status_of(tx, decision, decision.outcome if is_undecided else read_outcome(tx, decision))
         after = read_state(tx, decision, status, before or AnnouncedState(team=tx.team, decision=ident))
-        if after != before and tx.store_announced_state(after) and before is not None:
-            _announce(tx, decision, status, before, after)
+        is_changed = after != before and tx.store_announced_state(after)
+        if is_changed and before is not None:
+            _announce(tx, decision, before, after)
+        is_newly_allowed = is_changed and (before is None or not before.allows_spending)
+        # Putting a slip right discards what a meeting holds, so a held notice is queued until it has gone.
+        if after.allows_spending and decision.again_of and (is_newly_allowed or status.conditions.is_unannounced):
+            started.append(decision)
+    for decision in started:  # These come last, to reach those who have just been told to stop.
+        announce_replacement(tx, decision)
 
 
 def read_state(tx: Transaction, decision: Decision, status: DecisionStatus, before: AnnouncedState) -> AnnouncedState:
@@ -66,13 +74,9 @@ def is_let_through(tx: Transaction, decision: Decision) -> bool:
     return decision.unopposed_at is not None or (answer is not None and answer.signed)
 
 
-def _announce(
-    tx: Transaction, decision: Decision, status: DecisionStatus, before: AnnouncedState, after: AnnouncedState
-) -> None:
-    if (before.allows_spending, after.allows_spending) == (True, False):
-        tell_to_stop(tx, decision, status)
-    if (before.allows_spending, after.allows_spending) == (False, True):
-        tell_to_resume(tx, decision)
+def _announce(tx: Transaction, decision: Decision, before: AnnouncedState, after: AnnouncedState) -> None:
+    if {before.allows_spending, after.allows_spending} == {True, False}:
+        announce_permission(tx, decision)
     if after.wants_signature and not before.wants_signature:
         people = signature.signatories(tx, tx.terms_on(decision), load_facts(tx, decision))
         _ask_again(tx, signature.REQUEST, decision, people, {"asked_at": tx.now().isoformat()})
@@ -92,5 +96,5 @@ def _ask_again(
     for message in earlier:
         tx.replace_message_data(message.key, {**message.data, REPEATED: True})
     about = name_reopened(decision.id, tx.new_id())
-    for person in sorted({message.to for message in earlier} - tx.newly_told(decision.id, {kind})):
+    for person in sorted({message.to for message in earlier} - tx.newly_told(decision.id, kind)):
         notify(tx, kind, decision, person, about, data=data)

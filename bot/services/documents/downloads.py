@@ -6,26 +6,34 @@ The record has the file's content, which can be erased, and a hash that identifi
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import date, datetime
+from enum import Enum, auto
 
 from bot.documents.model.kept import unpacked
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.parts import APRIL
 from bot.services.briefs.documents import (
     Document,
+    DocumentBrief,
     DocumentQuery,
+    build_paper_query,
     check_meeting_documents,
     document,
+    has_part_two,
     list_body_documents,
 )
-from bot.services.briefs.stored_minutes import ALTERED, FileQuery, read_file_data
+from bot.services.briefs.editions import as_recorded
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.briefs.stored_minutes import ALTERED, FileQuery, list_results, read_file_data
 from bot.services.checks.visibility import Shown, can_see
+from bot.services.minutes.stored import list_in_doubt
 from bot.services.participants.body_roles import body_asked
 from bot.services.participants.body_roles import roles_in as roles_in_body
 from bot.services.participants.cover import MEETING_LENGTH
 from bot.services.participants.decision_roles import SECRETARIAT
 from bot.services.participants.meeting_roles import load_meeting
 from bot.services.participants.viewers import drop_one_off_alternate_role
-from bot.services.registers.financial_log import list_log_years
+from bot.services.registers.financial_log import has_confidential_entries, list_log_years
+from bot.services.registers.registers import can_read_any_confidential
 from bot.services.registers.scope import Asked
 from bot.services.shared_writes.files import FILE, ORIGINAL, Tongue, Wanted, send_file
 from storage.database.failures import FrozenError
@@ -36,6 +44,16 @@ from storage.queries.inbox import service_result
 from storage.transaction import Transaction
 
 
+class OwnMinutes(Enum):
+    """What to send of minutes that are the secretary's own file."""
+
+    BOTH = auto()
+    """The file, if the reader may have it, and Quorate's note."""
+    FILE = auto()
+    """The file, or a refusal. The note comes too if the file alone could mislead."""
+    NOTE = auto()
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AskFile:
     """A request for a file. `query` identifies the document and `forms` lists the file formats."""
@@ -44,8 +62,9 @@ class AskFile:
     query: DocumentQuery
     forms: tuple[str, ...]
     tongue: Tongue = Tongue.MINE
-    needs_original: bool = False
-    """Refuse to send Quorate's note of minutes without the secretary's own file."""
+    minutes: OwnMinutes = OwnMinutes.BOTH
+    with_papers: bool = False
+    """With a pack, also send each paper that it does not contain."""
 
 
 @service_result
@@ -85,7 +104,7 @@ class Offer:
     held_at: datetime | None = None
     zone: str = ""
     has_part_two: bool = False
-    """The meeting has confidential items that the person asking may read."""
+    """The meeting or log has confidential business that the person asking may read."""
     years: tuple[int, ...] = ()
     """The financial years that a log can cover, each as the calendar year in which it starts."""
     current_year: int = 0
@@ -184,7 +203,7 @@ def _list_meeting_offers(tx: Transaction, meeting: str, query: OfferQuery) -> li
             about=meeting,
             held_at=held.held_at,
             zone=held.zone,
-            has_part_two=brief.has_part_two,
+            has_part_two=has_part_two(kind, brief),
         )
         for kind in (Document.MINUTES, Document.NOTE, Document.AGENDA, Document.PACK)
         if obstacles[kind] is None
@@ -195,16 +214,30 @@ def _list_body_offers(tx: Transaction, body: Body, query: OfferQuery) -> list[Of
     if not roles_in_body(tx, body, query.act.person):
         return []
     return [
-        _offer_log(tx, body) if kind is Document.LOG else Offer(document=kind, body=body)
+        _offer_for_body(tx, kind, body, query.act.person)
         for kind in list_body_documents(tx, query.act, body)
         if kind is not Document.EARLIER or not tx.earlier_marks(body.id)
     ]
 
 
-def _offer_log(tx: Transaction, body: Body) -> Offer:
-    asked = Asked(body=body, terms=tx.terms(body.terms), now=tx.now())
+def _offer_for_body(tx: Transaction, kind: Document, body: Body, person: str) -> Offer:
+    if kind is Document.LOG:
+        return _offer_log(tx, body, person)
+    has_part_two = kind is Document.DECISIONS and can_read_any_confidential(tx, body.id, person)
+    return Offer(document=kind, body=body, has_part_two=has_part_two)
+
+
+def _offer_log(tx: Transaction, body: Body, person: str) -> Offer:
+    asked = Asked(body=body, terms=tx.terms(body.terms), now=tx.now(), reader=person)
     years, first = list_log_years(tx, asked), asked.year[0]
-    return Offer(document=Document.LOG, body=body, years=years, current_year=first.year, year_start_month=first.month)
+    return Offer(
+        document=Document.LOG,
+        body=body,
+        years=years,
+        current_year=first.year,
+        year_start_month=first.month,
+        has_part_two=has_confidential_entries(tx, asked),
+    )
 
 
 def ask_file(tx: Transaction, command: AskFile) -> FileAsked | Refusal:
@@ -212,13 +245,35 @@ def ask_file(tx: Transaction, command: AskFile) -> FileAsked | Refusal:
     brief = document(tx, command.query)
     if isinstance(brief, Refusal):
         return brief
-    if (file := brief.minutes_file) is not None:
+    if (file := brief.minutes_file) is not None and command.minutes is not OwnMinutes.NOTE:
         if read_file_data(tx, FileQuery(act=command.act, file=file)) is None:
             return Refusal(finding=Finding(code=ALTERED, met=False, reading="state"))
-        command = replace(command, forms=(ORIGINAL, *command.forms))
-    elif command.needs_original:
+        has_note = command.minutes is OwnMinutes.BOTH or needs_note(tx, brief)
+        command = replace(command, forms=(ORIGINAL, *command.forms) if has_note else (ORIGINAL,))
+    elif command.minutes is OwnMinutes.FILE:
         return Refusal(finding=Finding(code="minutes-file-not-for-you", met=False, reading="state"))
-    return FileAsked(message=owe_file(tx, replace(command, query=replace(command.query, body=brief.body.id))))
+    asked = FileAsked(message=owe_file(tx, replace(command, query=replace(command.query, body=brief.body.id))))
+    for paper in brief.uploads if command.with_papers else ():
+        if not paper.is_in_pack:
+            query = replace(build_paper_query(command.act, command.query.about, paper), body=brief.body.id)
+            owe_file(tx, AskFile(act=command.act, query=query, forms=(ORIGINAL,)))  # The pack has any note.
+    return asked
+
+
+def needs_note(tx: Transaction, brief: DocumentBrief) -> bool:
+    """Return whether Quorate's note must go with the secretary's own file.
+
+    It must if it has Part II, if any result is unconfirmed or disputed, or if the record has changed since the upload.
+    """
+    meeting, file = brief.about, brief.minutes_file
+    if not isinstance(meeting, MeetingBrief) or file is None or file.upload is None or meeting.stored is None:
+        return True
+    redrafts = (*meeting.minuted.redrafted_at, *(update.at for update in meeting.minuted.updates))
+    if brief.part_two or file.is_note_changed or any(at > file.upload.added_at for at in redrafts):
+        return True
+    results = list_results(as_recorded(meeting, meeting.stored.awaited).items)
+    is_changed = any(results.get(decision, result) != result for decision, result in meeting.stored.results.items())
+    return is_changed or meeting.sitting.needs_new_approval or bool(list_in_doubt(tx, meeting.meeting.id))
 
 
 def owe_file(tx: Transaction, command: AskFile, about: str = "") -> str:
@@ -235,6 +290,8 @@ def owe_file(tx: Transaction, command: AskFile, about: str = "") -> str:
         forms=command.forms,
         tongue=command.tongue,
         part_two=query.part_two,
+        part_one=query.part_one,
+        is_for_editing=query.is_for_editing,
     )
     return send_file(tx, query.body, command.act.person, wanted, once=about)
 
@@ -255,6 +312,8 @@ def owed_file(body: str, data: Mapping[str, object], act: Act) -> DocumentQuery:
         since=day("since"),
         until=day("until"),
         part_two=bool(data.get("part_two")),
+        part_one=bool(data.get("part_one")),
+        is_for_editing=bool(data.get("for_editing")),
     )
 
 

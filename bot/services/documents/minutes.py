@@ -13,6 +13,7 @@ from bot.services.briefs.editions import (
     EditionBrief,
     as_recorded,
     find_issued_minutes,
+    list_agenda_decisions,
     list_awaited,
     list_decisions,
     list_editions,
@@ -20,7 +21,7 @@ from bot.services.briefs.editions import (
     without_later_disputes,
 )
 from bot.services.briefs.meeting import MeetingBrief, meeting_brief, unredacted_brief
-from bot.services.briefs.stored_minutes import is_current, is_only_confirmed, list_in_doubt, list_results
+from bot.services.briefs.stored_minutes import is_current, is_only_confirmed, list_results
 from bot.services.checks.visibility import Readers
 from bot.services.interests.publication import is_publishable
 from bot.services.matters.interests import get_interest_id
@@ -35,6 +36,7 @@ from bot.services.minutes.stored import (
     describe_reopening,
     find_stored,
     list_confidential_items,
+    list_in_doubt,
     list_stored,
     load_copy,
     log_stored,
@@ -244,10 +246,11 @@ def _approve(
     `omitted` has the IDs of the corrections to leave out of the list.
     """
     checkpoint = latest_checkpoint(tx, brief.body.id)
-    sources = {_identify(edition): edition for edition in list_editions(tx, brief)} if brief.corrections else {}
+    agenda = {decision.id for decision in list_agenda_decisions(brief)}
+    sources = {_identify(edition, agenda): edition for edition in list_editions(tx, brief)} if brief.corrections else {}
 
     def approve_copy(paper: Paper, edition: Edition, language: str) -> Paper:
-        source = sources.get(_identify(edition))
+        source = sources.get(_identify(edition, agenda))
         if source is not None and source.brief.corrections:
             listed = tuple(row for row in source.brief.corrections if row.id not in omitted)
             source = replace(source, brief=replace(source.brief, corrections=listed))
@@ -276,13 +279,15 @@ def _revise_copies(
     return replace(stored, editions=editions)
 
 
-def _identify(edition: Edition | EditionBrief) -> tuple[object, ...]:
-    return edition.readers, edition.part_two, edition.items, edition.decisions
+def _identify(edition: Edition | EditionBrief, agenda: set[str]) -> tuple[object, ...]:
+    """Only the agenda's decisions count, because a stored draft's financial log may have had others than today's."""
+    return edition.readers, edition.part_two, edition.items, frozenset(agenda.intersection(edition.decisions))
 
 
 def _store_from_before(tx: Transaction, brief: MeetingBrief, renderer: Renderer) -> None:
     """Store minutes that were approved before drafts were stored: as they were issued, or else as they stand."""
     brief, checkpoint = without_later_disputes(brief), latest_checkpoint(tx, brief.body.id)
+    brief = replace(brief, minuted=replace(brief.minuted, stopped=()))  # Those minutes never reported it.
     editions = []
     for edition in list_editions(tx, brief):
         copies = {}

@@ -13,7 +13,7 @@ from bot.services.minutes.minutes import SendMinutes, approved_already, send_min
 from bot.services.minutes.stored import StoredMinutes, find_stored, log_stored
 from bot.services.participants.meeting_facts import MeetingFacts
 from bot.services.participants.meeting_roles import load_meeting, unfit_at
-from bot.services.results.meeting_records import MinutesFile
+from bot.services.results.meeting_records import MinutesFile, has_minutes_file
 from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
 from storage.facts import Act, MinutesState
 from storage.queries.inbox import service_result
@@ -75,7 +75,7 @@ def use_own_minutes(
     if meeting is None or meeting.meeting.earlier:
         return refuse_unknown("no-such-meeting-here")
     finding = _check_sender(tx, meeting)
-    if finding is None and command.file is None and not has_file(tx, meeting.body.id, command.meeting):
+    if finding is None and command.file is None and not has_minutes_file(tx, meeting.body.id, command.meeting):
         finding = _build_refusal("no-minutes-file")
     if finding is not None:
         return refuse_at(tx, "minutes-sending", finding, meeting)
@@ -149,11 +149,6 @@ def remove_public_copy(tx: Transaction, command: RemovePublicCopy) -> MinutesFil
         tx.log(meeting.body.id, "slack:minutes:public-copy-removed", data)
         log_stored(tx, meeting.body.id, replace(stored, public_copy=None))
     return MinutesFileSaved(meeting=command.meeting)
-
-
-def has_file(tx: Transaction, body: str, meeting: str) -> bool:
-    stored = find_stored(tx, body, meeting) if meeting else None
-    return stored is not None and stored.file is not None
 
 
 def can_upload(tx: Transaction, ident: str) -> bool:

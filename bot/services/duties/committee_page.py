@@ -1,10 +1,11 @@
 """The read model for a committee's page, including its meetings and business in the coming year."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
+from bot.rules.calendar.frequency import DRIFT, list_shortfall
 from bot.rules.days.dates import day_of
 from bot.rules.parsing.money import STERLING
 from bot.rules.terms.titles import titled
@@ -20,12 +21,15 @@ from bot.services.duties.task_cache import load_tasks
 from bot.services.ledger.budgets import budgets_now
 from bot.services.participants.batch_reads import read_decisions, read_roles
 from bot.services.participants.body_roles import bodies_of
+from bot.services.participants.duty_dates import list_deadlines
 from bot.services.participants.viewers import can_see_in_body
 from bot.services.shared_writes.confirmations import map_other_entries
-from storage.facts import Act, Body, DecisionState
+from storage.facts import Act, Body, DecisionState, SittingState
 from storage.transaction import Transaction
 
 YEAR = timedelta(days=366)
+ANNUAL_MEETING = "annual-meeting"
+"""The name of the task in the terms that is done by holding that meeting."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -47,7 +51,7 @@ class MeetingAhead:
     """None if it is only expected, by the day `on`."""
     business: tuple[BusinessDue, ...] = ()
     is_needed: bool = False
-    """Whether no meeting is booked or expected for this business, which is due on the day `on`."""
+    """Whether the rules or this business need a meeting by the day `on`, and none is booked or expected."""
 
 
 def load_year_ahead(tx: Transaction, body: Body) -> tuple[MeetingAhead, ...]:
@@ -74,18 +78,49 @@ def load_year_ahead(tx: Transaction, body: Body) -> tuple[MeetingAhead, ...]:
         MeetingAhead(on=day, held_at=None, business=tuple(due for due in unplaced if due.due_on == day), is_needed=True)
         for day in {business.due_on for business in unplaced}
     )
-    planned += _plan_reviews(tx, body, [meeting for meeting in coming if meeting.on <= today + YEAR], coming)
+    # An expected meeting has the latest day on which it is likely to be held.
+    year = [meeting for meeting in coming if meeting.on <= today + YEAR + (timedelta() if meeting.booked else DRIFT)]
+    planned += _plan_reviews(tx, body, year, coming)
     meetings = (
         MeetingAhead(
             on=meeting.on,
             held_at=meeting.booked.meeting.held_at if meeting.booked else None,
             business=tuple(business for taken_at, business in planned if taken_at == meeting),
         )
-        for meeting in coming
-        if meeting.on <= today + YEAR
+        for meeting in year
     )
-    listed = (meeting for meeting in meetings if meeting.held_at or meeting.business or terms.meetings.rhythm)
-    return tuple(sorted((*listed, *needed), key=lambda meeting: meeting.on))
+    listed = [meeting for meeting in meetings if meeting.held_at or meeting.business or terms.meetings.rhythm]
+    listed += needed
+    for due in list_deadlines(tx, body, today + YEAR):
+        if due.name == ANNUAL_MEETING and due.on >= today and due.key not in tx.duties_said(body.id):
+            title = next(duty.title for duty in terms.duties if duty.name == due.name)
+            listed = _add_annual_meeting(listed, BusinessDue(task=due.key, title=titled(terms, title), due_on=due.on))
+    listed += _list_missing(tx, schedule, listed, today)
+    return tuple(sorted(listed, key=lambda meeting: meeting.on))
+
+
+def _add_annual_meeting(meetings: list[MeetingAhead], annual: BusinessDue) -> list[MeetingAhead]:
+    """Name it under a meeting in its month. Otherwise it takes the place of the nearest that is only expected."""
+    due_on = annual.due_on
+    if held := next((meeting for meeting in meetings if due_on.replace(day=1) <= meeting.on <= due_on), None):
+        return [replace(row, business=(annual, *row.business)) if row is held else row for row in meetings]
+    spare = (meeting for meeting in meetings if not (meeting.held_at or meeting.business))
+    nearest = min(spare, key=lambda meeting: (meeting.on.year != due_on.year, abs(meeting.on - due_on)), default=None)
+    others = [meeting for meeting in meetings if meeting is not nearest]
+    return [*others, MeetingAhead(on=due_on, held_at=None, business=(annual,), is_needed=True)]
+
+
+def _list_missing(
+    tx: Transaction, schedule: Schedule, ahead: Sequence[MeetingAhead], today: date
+) -> list[MeetingAhead]:
+    """Return the meetings that this calendar year would still lack, if the terms ask for a number each year."""
+    terms = tx.terms(schedule.body.terms)
+    zone, now = ZoneInfo(terms.time_zone), tx.now()
+    held = (entry.meeting.held_at for entry in schedule.by_id.values() if entry.state is not SittingState.STOOD_DOWN)
+    days = [*(day_of(held_at, zone) for held_at in held if held_at <= now), *(meeting.on for meeting in ahead)]
+    since = day_of(tx.adopted_at(schedule.body.id) or now, zone)
+    missing = list_shortfall(terms.meetings.rhythm, days, since, today.year)
+    return [MeetingAhead(on=day, held_at=None, is_needed=True) for day in missing if day >= today]
 
 
 def _plan_reviews(

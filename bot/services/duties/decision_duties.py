@@ -17,6 +17,7 @@ from bot.services.agenda.items import lies_ahead
 from bot.services.corrections.confirming import find_waiting, list_awaited
 from bot.services.decisions import spending_notices
 from bot.services.decisions.casting_vote import awaits_chair
+from bot.services.decisions.reminders import list_asked_proxies
 from bot.services.decisions.signature import signatories
 from bot.services.duties.duty import IS_URGENT, NO_DAY, Duty, DutyFields
 from bot.services.duties.snapshot import DUTY_DONE, BodyThatDay, at_meeting, on_decision
@@ -25,7 +26,8 @@ from bot.services.matters.interests import awaits_answer
 from bot.services.participants.attendance import load_attendance_list
 from bot.services.participants.body_roles import in_charge
 from bot.services.participants.confidentiality import item_told
-from bot.services.participants.presiding import list_vote_rulers, presider
+from bot.services.participants.cover import list_current_cover
+from bot.services.participants.presiding import find_expected_chair, list_vote_rulers, presider
 from bot.services.participants.recusals import list_unanswered
 from bot.services.participants.seats import seated_under
 from bot.services.results.disputes import dispute_on, is_disputed, waits_for
@@ -39,7 +41,7 @@ from bot.services.results.outcomes import (
     opened_again,
 )
 from bot.services.results.periods import is_signature_urgent, is_urgent
-from bot.services.results.ratification_meetings import list_free_recorders, passed_over, recorders
+from bot.services.results.ratification_meetings import list_prompted, passed_over
 from bot.services.results.referrals import END, NOTICE, goes_to_dispute
 from bot.services.results.rules_input import apply_denials, load_facts
 from bot.services.results.second_person import list_confirmers
@@ -47,12 +49,22 @@ from bot.services.results.signatories import naming_body, naming_of
 from bot.services.results.status import APPROVAL as APPROVAL_STEP
 from bot.services.results.status import PENDING, State, read_status, with_cost
 from bot.services.results.ties import find_casting_end, find_casting_voter, is_awaiting_ruling, is_tied_as_recorded
-from bot.services.results.voters import act_owed, find_instructed_seats, list_other_deputies, owing, unused_proxies
+from bot.services.results.voters import act_owed, find_instructed_seats, list_other_deputies, owing
 from bot.services.shared_writes.confirmations import map_rule_confirmers
 from bot.services.shared_writes.messages import find_first_asked
 from bot.services.shared_writes.restored_bodies import list_checkers
 from bot.services.shared_writes.ruling_requests import answered, awaited, to_rule, unanswered
-from storage.facts import Act, Decision, DecisionState, ItemKind, ItemState, Meeting, OfferState, SittingState
+from storage.facts import (
+    Act,
+    Decision,
+    DecisionState,
+    ItemKind,
+    ItemState,
+    MandateKind,
+    Meeting,
+    OfferState,
+    SittingState,
+)
 from storage.facts.record_corrections import Hold
 from storage.transaction import Transaction
 
@@ -168,7 +180,7 @@ def _list_offer_duties(here: BodyThatDay, terms: Terms, facts: DecisionFacts) ->
         if proxy.state is OfferState.OFFERED:
             by, owners = _answer_deadline(here, facts, proxy.lodged_at), (proxy.holder_person,)
             yield _build_open_duty(here, facts, "answer-proxy", owners, by, about=proxy.id, clause=proxies)
-    for proxy in unused_proxies(facts):
+    for proxy in list_asked_proxies(terms, facts, here.tx.now()):
         by, owners = facts.decision.closes_at or NO_DAY, (proxy.holder_person,)
         yield _build_open_duty(here, facts, "vote-proxy", owners, by, about=proxy.id, clause=proxies)
 
@@ -236,6 +248,7 @@ def _find_correctable(here: BodyThatDay, decision: Decision) -> str:
 def _find_last_objection(here: BodyThatDay, decision: Decision) -> datetime:
     moments = [vote.objected_at for vote in here.tx.recorded_votes(decision.id) if vote.disowned and vote.objected_at]
     moments += [denial.at for denial in here.tx.denials(decision.id)]
+    moments += [row.entered_at for row in decision.later_departures or ()]
     return max((*moments, decision.closed_at or decision.opened_at))
 
 
@@ -270,9 +283,17 @@ def _can_skip(here: BodyThatDay, decision: Decision) -> bool:
         return False
     holders, naming = seated_under(tx, decision.body, terms), naming_body(tx, here.body, terms)
     chairs, _ = in_charge(tx, naming.id, tx.terms(naming.terms))
-    deputies = (nomination.person for nomination in tx.nominations(decision=decision.id))
-    officers = (*map(holders.get, terms.may_preside), *here.presiding, *recorders(tx, decision, terms))
+    deputies = [nomination.person for nomination in tx.nominations(decision=decision.id)]
+    deputies += [cover.person for cover in list_current_cover(tx, decision.body, MandateKind.ALTERNATE)]
+    officers = (*map(holders.get, terms.may_preside), *here.presiding, *_list_meeting_chairs(here))
     return here.can_skip((*officers, *chairs, *deputies))
+
+
+def _list_meeting_chairs(here: BodyThatDay) -> Iterator[str | None]:
+    """Yield those who chair, or stand in at, a meeting that is not over, since they can record a ratification."""
+    for meeting in here.meetings:
+        if (sitting := here.sittings.get(meeting.id)) is not None and sitting.presiding and sitting.closed_at is None:
+            yield find_expected_chair(here.tx, here.house(meeting))
 
 
 def _list_decision_duties(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> Iterator[Duty]:
@@ -417,7 +438,7 @@ def _build_ratification(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -
         RATIFICATION,
         f"{decision.id}:{meeting.id}",
         here.day(meeting.held_at),
-        list_free_recorders(here.tx, decision, terms),
+        list_prompted(here.tx, decision, meeting),
         "ratify" if meeting.held_at <= here.now else "ratify-later",
         **fields,
     )

@@ -12,10 +12,10 @@ from bot.rules.schema.basics import Actor, Office
 from bot.rules.schema.calendar import OWN, PARENT_CHAIR
 from bot.rules.terms.parts import Terms
 from bot.rules.terms.titles import titled
-from bot.services.participants.body_roles import members, rank_offices, those_presiding
-from bot.services.participants.cover import find_away
+from bot.services.participants.acting_chair import list_acting_chairs
+from bot.services.participants.body_roles import in_charge, members, those_presiding
 from bot.services.participants.decision_roles import SECRETARIAT
-from bot.services.participants.meeting_roles import list_covered_offices, list_officers_cover
+from bot.services.participants.meeting_roles import list_covered_offices
 from bot.services.participants.parents import goes_up, parent_here
 from bot.services.participants.recusals import ToRule
 from storage.facts import Body
@@ -99,8 +99,12 @@ class Duty:
     """What the parent body is asked to do with the submission. Empty unless the duty is owed to the parent."""
     confidential_item: str = ""
     """The ID of the confidential agenda item that gave rise to this action, if one did."""
+    confidential_match: str = ""
+    """The ID of the confidential decision or item that this task compares with new business, if it does."""
     is_chased_weekly: bool = False
     """Whether its owner is reminded at the start of each week while it is overdue."""
+    waits_for: str = ""
+    """The absent officer who keeps the task, because no one at work may do it."""
 
     @property
     def sort(self) -> tuple[str, ...]:
@@ -162,7 +166,9 @@ class DutyFields(TypedDict, total=False):
     words: Mapping[str, str]
     asks: str
     confidential_item: str
+    confidential_match: str
     is_chased_weekly: bool
+    waits_for: str
 
 
 def line_of(owed: Duty, *, team: str, person: str, day: date, kind: RungKind, late: bool) -> ToldLine:
@@ -216,28 +222,14 @@ def once_owed(line: ToldLine, terms: Terms) -> Duty:
     )
 
 
-def list_overdue_recipients(tx: Transaction, body: Body) -> tuple[str, ...]:
-    """Return who gets the Chair's lists of overdue tasks.
-
-    While the Chair is away, that is the next officer who is not, or else an officer's deputy, or else the secretaries.
-    """
-    terms, holders, away = tx.terms(body.terms), tx.holders(body.id), find_away(tx, body.id)
-    if away.isdisjoint(presiding := those_presiding(tx, body)):
-        return presiding
-    officers = map(holders.get, rank_offices(tx, body.id, terms))
-    deputies = (cover.person for _, cover in list_officers_cover(tx, body.id, terms))
-    first = next((person for person in (*officers, *deputies) if person and person not in away), None)
-    return (first,) if first else tx.officers(body.id, SECRETARIAT) or presiding
-
-
 def has_list_of(tx: Transaction, body: Body, person: str) -> bool:
     """Return whether a person gets the weekly list for a body, and chases its overdue tasks."""
-    return person in tx.officers(body.id, SECRETARIAT) or person in list_overdue_recipients(tx, body)
+    return person in tx.officers(body.id, SECRETARIAT) or person in list_acting_chairs(tx, body)
 
 
 def is_chasing_deputy(tx: Transaction, body: Body, person: str) -> bool:
     """Return whether a deputy has the Chair's lists, and so may see and chase other people's overdue tasks."""
-    return bool(list_covered_offices(tx, body.id, tx.terms(body.terms), person)) and person in list_overdue_recipients(
+    return bool(list_covered_offices(tx, body.id, tx.terms(body.terms), person)) and person in list_acting_chairs(
         tx, body
     )
 
@@ -253,7 +245,7 @@ class BodyPeople:
 
     @property
     def presiding(self) -> tuple[str, ...]:
-        """Return the people currently in the chair, who take on any duty that has no other owner."""
+        """Return who holds the Chair's office, and so has any duty with no other owner until `pass_on` moves it."""
         return those_presiding(self.tx, self.body)
 
     @property
@@ -303,7 +295,8 @@ class BodyPeople:
         above = parent_here(self.tx, self.body) if goes_up(self.terms, owner) else None
         if above is None:
             return ()
-        chair = those_presiding(self.tx, above)
+        officers = frozenset().union(*in_charge(self.tx, above.id, self.tx.terms(above.terms)))
+        chair = list_acting_chairs(self.tx, above, may=officers.__contains__)
         return chair if owner == PARENT_CHAIR else self.tx.officers(above.id, SECRETARIAT) or chair
 
     def _list_seats_of(self, organisation: str) -> tuple[str, ...]:

@@ -23,7 +23,13 @@ from bot.services.meetings.apologies import is_cover_shown
 from bot.services.participants.attendance import AttendanceList, load_attendance_list
 from bot.services.participants.batch_reads import read_decisions, read_votes
 from bot.services.participants.body_roles import bodies_of, those_presiding
-from bot.services.participants.cover import find_uncovered_absence, is_current, is_in_force, list_planned_absences
+from bot.services.participants.cover import (
+    drop_wider_proxies,
+    find_uncovered_absence,
+    is_current,
+    is_in_force,
+    list_planned_absences,
+)
 from bot.services.participants.decision_roles import SECRETARIAT
 from bot.services.participants.meeting_facts import is_past
 from storage.facts import (
@@ -212,7 +218,7 @@ def list_meetings(tx: Transaction, roles: Iterable[HomeRole], tasks: Iterable[Du
                 can_run=can_run,
                 is_present=tx.act.person in attendance.present.values(),
                 is_away=is_away,
-                cover=tuple(cover),
+                cover=tuple(drop_wider_proxies(cover)),
                 absent_deputies=frozenset(m.id for m in deputies if m.person in attendance.apologies.values()),
                 apologies=len(attendance.apologies),
                 to_ratify=sum(

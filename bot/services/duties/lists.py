@@ -6,6 +6,7 @@ from datetime import date, datetime, timedelta
 
 from bot.rules.facts.record import Channel
 from bot.rules.terms.titles import titled
+from bot.services.agenda.items import name_action
 from bot.services.alternates.chairs_deputy import describe_own_request
 from bot.services.alternates.messages import told_of
 from bot.services.checks.visibility import Shown, can_see
@@ -14,6 +15,8 @@ from bot.services.decisions.proposals import describe_proposal
 from bot.services.duties.decision_duties import ADD_TO_AGENDA, VOTE_AGAIN
 from bot.services.duties.duty import Duty, is_chasing_deputy
 from bot.services.duties.marking_done import PERSONAL, held_on
+from bot.services.duties.meeting_duties import WRITE_UP
+from bot.services.duties.membership_duties import CHECK_MEMBERS
 from bot.services.duties.request_duties import on_drafts
 from bot.services.duties.snapshot import DUTY_DONE, read_ahead, read_places
 from bot.services.duties.task_cache import load_all_tasks
@@ -175,9 +178,8 @@ def _deduplicate(lines: Iterable[DutyLine]) -> tuple[DutyLine, ...]:
     unique: dict[tuple[str, str, str], DutyLine] = {}
     for line in sorted(lines, key=lambda line: (line.owed.due, line.owed.key)):
         duty = line.owed
-        unique.setdefault(
-            (duty.body, duty.act, duty.subject) if duty.since is not None else (duty.body, duty.key, ""), line
-        )
+        is_shared = duty.since is not None and duty.name != WRITE_UP  # Closing a meeting doesn't write up an item.
+        unique.setdefault((duty.body, duty.act, duty.subject) if is_shared else (duty.body, duty.key, ""), line)
     return _fold_ratifications(unique.values())
 
 
@@ -195,7 +197,8 @@ def duties_to_say(tx: Transaction, query: DutiesQuery) -> tuple[DutyLine, ...]:
     for body in (channel_body,) if channel_body else _load_bodies(tx, person):
         runs = _can_see_all(tx, body, person)
         lines = tuple(build_lines(to_do(tx, body, now, now + find_reach(tx, body, now)), body, person, now))
-        markable += [line for line in lines if line.owed.act == DUTY_DONE and (runs or line.mine)]
+        markable += [line for line in lines if line.owed.act in (DUTY_DONE, CHECK_MEMBERS) and (runs or line.mine)]
+        markable += [line for line in lines if line.owed.act == WRITE_UP and line.mine]
     return tuple(sorted(markable, key=lambda line: line.owed.due))
 
 
@@ -318,8 +321,10 @@ def find_task(tx: Transaction, query: TaskQuery) -> TaskBrief | None:
 def _read_confidential_action(tx: Transaction, duty: Duty, person: str) -> str:
     """Return an action's words, which lists and notifications leave out, or "" if the person may not read them."""
     action = tx.get(ActionPoint, duty.subject)
-    can_read = is_owner(tx, duty.subject, person) or not is_item_hidden(tx, duty.confidential_item, person)
-    return action.words if action is not None and can_read else ""
+    is_hidden = is_item_hidden(tx, duty.confidential_item, person)
+    if action is None or (is_hidden and not is_owner(tx, duty.subject, person)):
+        return ""
+    return name_action(action, None if is_hidden else tx.item(action.item))
 
 
 def find_request(tx: Transaction, query: TaskQuery) -> Mapping[str, object]:

@@ -12,9 +12,10 @@ from bot.rules.terms.titles import titled
 from bot.services.checks.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.checks.permissions import Role, check_role, not_met
 from bot.services.duties.duty import Duty
-from bot.services.duties.meeting_duties import ACCURACY, HELD, PAPERS
+from bot.services.duties.meeting_duties import ACCURACY, HELD, PAPERS, WRITE_UP
 from bot.services.duties.tasks import missed_alike, to_be_said
-from bot.services.participants.body_roles import in_charge, members, those_presiding
+from bot.services.participants.acting_chair import list_acting_chairs
+from bot.services.participants.body_roles import in_charge, members
 from bot.services.participants.contacts import is_crowd
 from bot.services.results.outcomes import APPROVAL
 from bot.services.results.referrals import END, NOTICE
@@ -22,6 +23,7 @@ from bot.services.shared_writes.messages import notify_about_body, notify_channe
 from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
 from storage.facts import Act, Body
 from storage.facts.duties import DutyDone
+from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 from storage.transaction import Transaction
 
@@ -40,7 +42,7 @@ def tell_of(tx: Transaction, body: Body, done: DutyDone, count: int) -> None:
 
     If the duty is owed to each member and has a note, notify the members too.
     """
-    chairs, data = those_presiding(tx, body), told_of(tx, body, done, count)
+    chairs, data = _list_undoers(tx, body), told_of(tx, body, done, count)
     for chair in chairs:
         if chair != done.person:
             notify_about_body(tx, SAID, body, chair, done.id, data=data)
@@ -53,6 +55,11 @@ def tell_of(tx: Transaction, body: Body, done: DutyDone, count: int) -> None:
                 notify_about_body(tx, SAID, body, person, done.id, data=data | {"to_read": True})
 
 
+def _list_undoers(tx: Transaction, body: Body) -> tuple[str, ...]:
+    officers = frozenset().union(*in_charge(tx, body.id, tx.terms(body.terms)))
+    return list_acting_chairs(tx, body, may=officers.__contains__)
+
+
 def _is_owed_to_members(terms: Terms, done: DutyDone) -> bool:
     """Return whether the terms say that the duty is owed to each member."""
     name = done.key.partition(":")[0]
@@ -60,8 +67,8 @@ def _is_owed_to_members(terms: Terms, done: DutyDone) -> bool:
 
 
 def held_on(tx: Transaction, done: DutyDone) -> str:
-    """Return the local date (ISO) of the meeting for a papers or was-it-held duty, or "" for any other."""
-    meeting = tx.meeting(done.key.split(":")[1]) if done.name in (PAPERS, HELD) else None
+    """Return the local date (ISO) of the meeting for a duty that is named by it, or "" for any other."""
+    meeting = tx.meeting(done.key.split(":")[1]) if done.name in (PAPERS, HELD, WRITE_UP) else None
     return "" if meeting is None else day_of(meeting.held_at, ZoneInfo(meeting.zone)).isoformat()
 
 
@@ -214,8 +221,9 @@ def take_back_duty(tx: Transaction, command: TakeBackDuty) -> DutyTakenBack | Re
         tx.undo_duty(record.id, person, now)
         tx.log(body.id, "slack:duty:undone", {"done": record.id, "duty": record.key})
     _refresh_decision(tx, done.name, done.key.split(":")[1])
-    for chair in those_presiding(tx, body):
-        if chair != done.person:
+    for chair in frozenset().union(*in_charge(tx, body.id, terms)):
+        notice = tx.message(make_key(SAID, done.id, chair))
+        if notice is not None and not notice.data.get("to_read"):
             data = told_of(tx, body, done, len(together)) | {"undone": True}
             notify_about_body(tx, SAID, body, chair, done.id, data=data, anew=True)
     return DutyTakenBack(done=done.id, body=body.id, duty=done.key)
@@ -240,7 +248,7 @@ def _check_can_mark(tx: Transaction, body: Body, duty: Duty | None) -> Finding |
     if duty is None:
         return _report_not_owed(tx, body)
     roles = _get_roles(tx, body, frozenset(duty.owners))
-    if duty.name in PERSONAL:
+    if duty.name in (*PERSONAL, WRITE_UP):
         roles &= {Role.OWING}
     finding = check_role("duty-done", roles, tx.terms(body.terms))
     return None if finding is None else replace(finding, clause=duty.clause or finding.clause)

@@ -16,27 +16,33 @@ from bot.services.agenda.adding_items import agenda_waits_for
 from bot.services.agenda.agreement_requests import anything_on
 from bot.services.agenda.automatic_items import waiting_from_before
 from bot.services.agenda.items import is_limited_to_notice, lies_ahead
+from bot.services.agenda.order import is_listed
 from bot.services.agenda.schedule import Schedule, find_regular_kind
 from bot.services.agenda.yearly_business import list_business_due, plan_business
 from bot.services.corrections.confirming import get_preview, list_held, list_unanswered, list_waiting
 from bot.services.duties.duty import MEMBERS, NO_DAY, TO_RATIFY, Duty, DutyFields
 from bot.services.duties.snapshot import DUTY_DONE, BodyThatDay, at_meeting, has_merged_reminders, on_decision
+from bot.services.matters.kept_out import NO_OUTCOME
 from bot.services.meetings.apologies import chair_is_covered, has_arranged_cover
 from bot.services.meetings.ratification import find_pending_ratifications
 from bot.services.meetings.rescheduling import agreed_to_stand_down
+from bot.services.meetings.running import HIDDEN_ITEM_REQUEST, choose_writer, find_absent_writers, sort_unfinished
 from bot.services.minutes.copies import copying_of
+from bot.services.participants.acting_chair import list_officers
 from bot.services.participants.attendance import load_attendance_list
+from bot.services.participants.confidentiality import is_item_hidden
 from bot.services.participants.cover import list_meeting_cover
 from bot.services.participants.duty_dates import list_deadlines
 from bot.services.participants.meeting_facts import MeetingFacts, is_held
-from bot.services.participants.meeting_roles import days_off
+from bot.services.participants.meeting_roles import days_off, load_meeting, unsettled
 from bot.services.participants.recusals import list_declared_at
 from bot.services.participants.seats import find_seat
 from bot.services.petitions.meeting_requests import callers, last_day, meetings_wanted
 from bot.services.shared_writes.confirmations import map_other_entries
 from bot.services.votes.petitions import asking
-from storage.facts import ItemKind, MandateKind, Meeting, MinutesState, Sitting, SittingState
+from storage.facts import AgendaItem, ItemKind, MandateKind, Meeting, MinutesState, Sitting, SittingState
 from storage.facts.around_meetings import NothingDeclared
+from storage.message_keys import make_key
 
 CALL_FOR_ITEMS = "call-for-items"
 PAPERS = "papers"
@@ -44,6 +50,7 @@ MINUTES = "minutes"
 ACCURACY = "accuracy"
 RELEASE = "minutes-release"
 CONFIRM = "write-up-confirmation"
+WRITE_UP = "write-up-item"
 HELD = "held"
 """The duty to confirm whether a meeting went ahead, if no one started it in Quorate."""
 MINUTES_ACTS = {
@@ -162,6 +169,57 @@ def _list_correction_duties(here: BodyThatDay, meeting: Meeting) -> Iterator[Dut
         yield here.about(meeting, CONFIRM, here.within(last.at), people, "confirm-correction", **fields)
 
 
+def _list_write_up_duties(here: BodyThatDay, meeting: Meeting, sitting: Sitting) -> Iterator[Duty]:
+    """Yield the task of writing up the items that are hidden from someone who runs the meeting.
+
+    It is one task for each writer, however many items they have, and lasts until each item has an outcome.
+    """
+    tx, is_closed = here.tx, sitting.state is SittingState.CLOSED
+    has_begun = is_closed or sitting.state is SittingState.SITTING
+    if not has_begun or sitting.has_approved_minutes:
+        return
+    items = [
+        item
+        for item in unsettled(tx.items(meeting.id))
+        if (item.progress == NO_OUTCOME if is_closed else item.confidential is not None)
+    ]
+    facts = load_meeting(tx, meeting.id, lock=False) if items else None
+    if facts is None:
+        return
+    runners = {*here.secretariat, *list_officers(tx, here.body), *filter(None, (facts.presider,))}
+    if is_closed:
+        runners.add("")  # An empty ID is the public. It stands for the person who closed it, who may have left.
+    barred = (person for person in runners if any(is_item_hidden(tx, item.id, person) for item in items))
+    unwritten = {item for person in barred for item in sort_unfinished(tx, facts, person).kept_out}
+    away = find_absent_writers(tx, facts) if unwritten else set()
+    writers = [
+        (choose_writer(tx, facts, item, skip=away) or choose_writer(tx, facts, item), item)
+        for item in items
+        if item.id in unwritten
+    ]
+    owners = (
+        person for person, item in writers if person and (is_closed or _is_write_up_due(here, meeting, item, person))
+    )
+    for person in dict.fromkeys(owners):
+        if (key := f"{WRITE_UP}:{meeting.id}:{person}") not in here.done:
+            act = WRITE_UP if is_closed else "meeting-run"
+            fields: DutyFields = {"key": key, "since": meeting.held_at}
+            yield here.about(meeting, WRITE_UP, here.within(meeting.held_at), (person,), act, **fields)
+
+
+def _is_write_up_due(here: BodyThatDay, meeting: Meeting, item: AgendaItem, writer: str) -> bool:
+    """Return whether a writer has the task while the meeting is open. A secretary's task for the minutes covers it.
+
+    It starts when someone tries to close the meeting or, if no secretary can read the item, after the meeting's day.
+    """
+    if writer in here.secretariat:
+        return False
+    if here.tx.has_message(make_key(HIDDEN_ITEM_REQUEST, meeting.id, writer)):
+        return True
+    is_over = here.day(meeting.held_at) < here.today
+    return is_over and all(is_item_hidden(here.tx, item.id, person) for person in here.secretariat)
+
+
 def minutes_to_send(here: BodyThatDay, meeting: Meeting) -> Duty:
     """Return an undated duty to send the draft minutes, for terms that set no deadline."""
     fields: DutyFields = {"since": meeting.held_at, "helpers": here.running(here.house(meeting))}
@@ -264,6 +322,7 @@ def by_meetings(here: BodyThatDay) -> Iterator[Duty]:
             yield from release_for_site(here, meeting)
             continue
         yield from list_confirmation_duties(here, meeting)
+        yield from _list_write_up_duties(here, meeting, sitting) if sitting else ()
         dues = from_meeting(
             here.terms, here.day(meeting.held_at), days_off(here.terms, meeting.held_at), kind=meeting.kind
         )
@@ -310,10 +369,17 @@ def _is_ahead(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None) -> b
 
 
 def _build_papers_duty(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Duty | None:
-    """Return the task of sending the papers, until they are sent or the meeting starts."""
+    """Return the task of sending the papers, until they are sent or the meeting starts.
+
+    If the agenda went without any, there may be none to send, so the task then ends at its deadline.
+    """
     if not _is_ahead(here, meeting, sitting) or (sitting is not None and sitting.papers_sent_at is not None):
         return None
     on = find_papers_day(here, meeting, due.on)
+    if on < here.today and sitting is not None and sitting.agenda_agreed_at is not None:
+        items = (item for item in here.tx.items(meeting.id) if is_listed(item))
+        if not any(item.papers or item.uploads for item in items):
+            return None
     at = min(here.end(on), meeting.held_at) if on != due.on else None
     return _build_duty(here, meeting, replace(due, on=on), here.who(due.owner), "meeting-agenda", at=at)
 

@@ -10,10 +10,12 @@ from bot.rules.days.dates import months_after
 from bot.rules.decision.participation import find_triggered_rules
 from bot.rules.schema.basics import Actor
 from bot.rules.terms.interests import Confirms
+from bot.services.agenda.items import name_action
 from bot.services.bodies.members import list_double_roles
 from bot.services.checks.visibility import WITHHELD
 from bot.services.duties.duty import Duty, DutyFields
 from bot.services.duties.snapshot import DUTY_DONE, BodyThatDay, at_meeting
+from bot.services.minutes.actions import find_stand_in
 from bot.services.participants.attendance import find_attenders
 from bot.services.participants.attendance_history import Came, came_by_member, missed_by, seated_since
 from bot.services.participants.body_roles import owe_alternates
@@ -36,7 +38,8 @@ def about_people(here: BodyThatDay) -> Iterator[Duty]:
     has_own_interval = ladder_of(here.terms, "action").again != here.terms.ladder.again
     for action in here.tx.actions_open(here.body.id):
         is_confidential = is_item_hidden(here.tx, action.item, "")
-        title = WITHHELD if is_confidential else action.words  # Tasks reach notifications.
+        # Tasks reach notifications.
+        title = WITHHELD if is_confidential else name_action(action, here.tx.item(action.item) if action.item else None)
         fields: DutyFields = {
             "subject": action.id,
             "title": title,
@@ -63,6 +66,8 @@ def _list_action_owners(here: BodyThatDay, action: ActionPoint) -> tuple[str, ..
 
     That officer also follows up an action for the whole committee. The secretary follows up one that has no owner.
     """
+    if stand_in := find_stand_in(here.tx, action):
+        return (stand_in,)
     if not action.owner:
         keepers = (*here.secretariat, *here.presiding)
         return tuple(person for person in keepers if not is_item_hidden(here.tx, action.item, person))[:1]

@@ -18,14 +18,19 @@ from bot.services.duties.duty import COVER_BEGINS, COVER_ENDS, NO_DAY, Duty, Dut
 from bot.services.duties.meeting_duties import LAST
 from bot.services.duties.snapshot import BodyThatDay, list_occasion_ids
 from bot.services.participants.attendance import doubted
-from bot.services.participants.cover import list_cover_requests
+from bot.services.participants.cover import find_away, list_cover_requests
 from bot.services.participants.meeting_roles import load_meeting
 from bot.services.participants.presiding import list_item_rulers, needs_own_request
 from bot.services.participants.recusals import list_unanswered_at
 from bot.services.petitions.meeting_requests import list_answerers
-from bot.services.results.earlier_matters import find_matter, find_occasion
+from bot.services.results.earlier_matters import Occasion, find_matter, find_occasion
 from bot.services.setup.activation import others, terms_of
-from bot.services.shared_writes.matter_questions import list_covered, list_possible_reviewers, select_reviewers
+from bot.services.shared_writes.matter_questions import (
+    choose_reviewer,
+    list_covered,
+    list_possible_reviewers,
+    select_reviewers,
+)
 from storage.facts import Body, Draft, DraftState, ItemState, MandateKind, Meeting, SittingState
 from storage.facts.matter_questions import MatterQuestion
 from storage.facts.proposals import BY_MEETING, BY_URGENT_VOTE
@@ -65,8 +70,10 @@ def _list_matter_questions(here: BodyThatDay) -> Iterator[Duty]:
             continue
         reviewers = [person for person in free[question.earlier] if person in free.get(question.later, people)]
         reviewers = [person for person in reviewers if person != question.interested_person]
-        if reviewers:
-            owners[question.id] = question.asked if question.asked in reviewers else reviewers[0]
+        if question.asked in reviewers and question.asked not in find_away(here.tx, here.body.id):
+            owners[question.id] = question.asked
+        elif reviewers:
+            owners[question.id] = choose_reviewer(here.tx, here.body, reviewers)
     asked = [question for question in questions if question.id in owners and not here.can_skip([owners[question.id]])]
     per_matter = Counter(matters.get(question.later) for question in asked)
     covered = {
@@ -78,14 +85,15 @@ def _list_matter_questions(here: BodyThatDay) -> Iterator[Duty]:
     }
     for question in asked:
         if question.id not in covered:
-            due, title = here.within(question.typed_at), _name_new_business(here, question)
+            _, earlier = find_matter(here.tx, question.earlier)
+            due, title = here.within(question.typed_at), _name_new_business(here, question, earlier)
             fields: DutyFields = {"subject": question.id, "since": question.typed_at, "title": title}
+            fields["confidential_match"] = earlier.id if earlier and earlier.confidential is not None else ""
             yield here.owed("same-matter", question.id, due, (owners[question.id],), "same-matter", **fields)
 
 
-def _name_new_business(here: BodyThatDay, question: MatterQuestion) -> str:
+def _name_new_business(here: BodyThatDay, question: MatterQuestion, earlier: Occasion | None) -> str:
     """Others can see an overdue task, and a title would also hint at a confidential matter that it resembles."""
-    _, earlier = find_matter(here.tx, question.earlier)
     later = find_occasion(here.tx, question.later)
     form = question.form or {}
     if form.get("confidential") or any(occasion.confidential is not None for occasion in (earlier, later) if occasion):
@@ -109,7 +117,9 @@ def _list_proposal_duties(here: BodyThatDay) -> Iterator[Duty]:
     for proposal in here.tx.proposals_open(here.body.id):
         is_meeting = proposal.route == BY_MEETING
         name = "meeting-request" if is_meeting else "proposal"
-        owners = list_answerers(here.tx, here.body, proposal) if is_meeting else openers(here.tx, here.body)
+        owners = (
+            list_answerers(here.tx, here.body, proposal) if is_meeting else openers(here.tx, here.body, proposal.form)
+        )
         clause = "" if is_meeting else here.terms.channels[Channel.REMOTE].clause
         fields: DutyFields = {
             "since": proposal.proposed_at,

@@ -16,7 +16,7 @@ from bot.services.participants.batch_reads import read_bodies, read_decisions, r
 from bot.services.participants.confidentiality import to_everybody
 from bot.services.participants.decision_roles import SECRETARIAT
 from bot.services.participants.meeting_facts import MeetingFacts, is_held
-from bot.services.participants.meeting_roles import add_deputies, load_meeting
+from bot.services.participants.meeting_roles import load_meeting
 from bot.services.participants.parents import goes_up
 from bot.services.participants.presiding import find_expected_chair
 from bot.services.results.earlier_matters import find_matter, find_occasion
@@ -31,8 +31,6 @@ LATEST = 2
 
 DUTY_DONE = "duty-done"
 """The `act` of a duty that is complete only when someone marks it as done."""
-_ARRANGING = frozenset({"call-meeting", "meeting-agenda", "meeting-stand-down"})
-"""The acts of the duties that an absent officer's deputy shares."""
 
 
 def read_places(tx: Transaction, bodies: Collection[Body], person: str) -> None:
@@ -244,10 +242,7 @@ class BodyThatDay(BodyPeople):
             "words": self.terms.words,
         }
         fields.update(more)
-        owners = owners or self.presiding or self.secretariat
-        if act in _ARRANGING:
-            owners = add_deputies(self.tx, self.body.id, self.terms, owners)
-        return Duty(on=on, owners=owners, act=act, **fields)
+        return Duty(on=on, owners=owners or self.presiding or self.secretariat, act=act, **fields)
 
     def about(
         self, meeting: Meeting, name: str, /, on: date, owners: tuple[str, ...], act: str, **more: Unpack[DutyFields]

@@ -8,12 +8,14 @@ from bot.rules.terms.parts import Terms
 from bot.services.duties.calendar_duties import by_calendar
 from bot.services.duties.decision_duties import on_approvals, on_closed, on_deferred_items, on_disputes, on_open
 from bot.services.duties.duty import Duty
-from bot.services.duties.meeting_duties import WARNINGS, by_meetings, for_yearly_business, on_petitions
+from bot.services.duties.meeting_duties import WARNINGS, WRITE_UP, by_meetings, for_yearly_business, on_petitions
 from bot.services.duties.membership_duties import CHECK_MEMBERS, about_people
+from bot.services.duties.passing_on import pass_on
 from bot.services.duties.request_duties import on_offers
 from bot.services.duties.snapshot import DUTY_DONE, BodyThatDay, body_that_day
 from bot.services.participants.body_roles import those_presiding
 from bot.services.participants.confidentiality import is_item_hidden
+from bot.services.results.earlier_matters import can_read, find_occasion
 from storage.facts import Body
 from storage.transaction import Transaction
 
@@ -83,8 +85,11 @@ def horizon(terms: Terms, now: datetime) -> datetime:
 
 
 def can_know_of(tx: Transaction, duty: Duty, person: str) -> bool:
-    """Return False for someone else's action under an agenda item that the person may not read."""
-    return person in duty.owners or not is_item_hidden(tx, duty.confidential_item, person)
+    """Return False for someone else's task that comes from, or shows a likeness to, what the person may not read."""
+    if person in duty.owners:
+        return True
+    match = find_occasion(tx, duty.confidential_match) if duty.confidential_match else None
+    return (match is None or can_read(tx, match, person)) and not is_item_hidden(tx, duty.confidential_item, person)
 
 
 def _is_bystander(tx: Transaction, body: Body, person: str) -> bool:
@@ -97,11 +102,12 @@ def to_be_said(tx: Transaction, body: Body, now: datetime, until: datetime) -> t
     sources = tuple(source for source in _SOURCES if source not in _SETTLED_AUTOMATICALLY)
     duties = _in_order(body_that_day(tx, body, now, until), sources)
     due = (duty for duty in duties if duty.due <= until or duty.can_be_done(now))
-    return tuple(duty for duty in due if duty.act in (DUTY_DONE, CHECK_MEMBERS))
+    return tuple(duty for duty in due if duty.act in (DUTY_DONE, CHECK_MEMBERS, WRITE_UP))
 
 
 def _in_order(here: BodyThatDay, sources: tuple[Callable[[BodyThatDay], Iterator[Duty]], ...]) -> tuple[Duty, ...]:
-    return tuple(sorted((duty for source in sources for duty in source(here)), key=lambda duty: (duty.due, duty.key)))
+    duties = pass_on(here, (duty for source in sources for duty in source(here)))
+    return tuple(sorted(duties, key=lambda duty: (duty.due, duty.key)))
 
 
 def is_missed(owed: Duty, now: datetime) -> bool:

@@ -50,6 +50,7 @@ from bot.rules.facts.findings import Fact, Finding
 from bot.rules.parsing.addresses import has_stray_words, straighten, to_sendable
 from bot.rules.terms.parts import Terms
 from bot.rules.terms.reading import TermsError, read_terms
+from bot.services.checks.fields import clean_text
 from bot.services.imports.member_rows import (
     Kind,
     Other,
@@ -69,6 +70,7 @@ from bot.services.imports.rosters import (
     NOBODY,
     OUTSIDE,
     PAGE_LENGTH,
+    TITLE,
     Claim,
     Doubt,
     Entry,
@@ -333,6 +335,7 @@ class _Reader:
                 texts=tuple(job.texts),
                 organisation=job.organisation,
                 remarks=tuple(remarks),
+                title=self._read_typed_title(claim) if claim.name else "",
             )
             place = office if office and part is Part.ATTENDS else role.place
             self.roster.own_roles += [role] if place == role.place else []
@@ -502,9 +505,25 @@ class _Reader:
                 if (part := self._ask_part(row, claim, title, words)) is None:
                     continue
                 answered = replace(role, part=part)
+            if not is_vacant and (typed := self._read_typed_title(claim)):
+                answered = self._retitle(answered, claim, typed)
             for extra, each in enumerate(self._split_role(answered) if len(named) == 1 else [answered]):
                 claim = claim._replace(part=number + extra)
                 self._read_claim(row, columns, each, claim, written=(who, address), named=people)
+
+    def _read_typed_title(self, claim: Claim) -> str:
+        """Offer to change a person's office or title, and return what was typed for it, if anything."""
+        self.roster.retitlable[claim.at] = claim.name
+        if (typed := self.said.get(f"{TITLE}.{claim.at}")) is None:
+            return ""
+        finding = Finding(code="list-unanswered", met=False, facts={"name": claim.name}, reading="entry")
+        self.roster.questions.append(Doubt(at=claim.at, about=TITLE, finding=finding, answer=typed))
+        return clean_text(typed)
+
+    def _retitle(self, role: Role, claim: Claim, typed: str) -> Role:
+        """Read a typed title as if the row had it. It changes no answer about a vote, and gives none."""
+        _, new = RoleFinder(self.places, _PLAIN, self.people).read(Row(claim.row, (typed, claim.name, "")))
+        return replace(new, part=role.part) if role.part or new.is_exact else replace(new, kind=Kind.ASKED)
 
     def _split_role(self, role: Role) -> list[Role]:
         """Return a row's role, or one for each of the two that its title seems to name."""

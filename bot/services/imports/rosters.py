@@ -21,6 +21,8 @@ CHAIR_FIELD, VACANCIES_FIELD = "chair.0", "vacancies.0"
 """The questions about a list as a whole. The first is answered with a row number."""
 PAGE_LENGTH = 80
 """How many people one form asks about: eight groups of ten checkboxes."""
+TITLE = "title"
+"""What a question is about if it takes a person's office or title in place of the list's."""
 NAMES_NOBODY = Finding(code="list-names-nobody", met=False, facts={}, reading="entry")
 ROLES_UNFIT = Finding(code="list-roles-unfit", met=False, facts={}, reading="entry")
 
@@ -99,6 +101,8 @@ class OwnRole:
     """The title and, unless it has a column of its own, the organisation."""
     organisation: str | None = None
     remarks: tuple[str, ...] = ()
+    title: str = ""
+    """What was typed on the preview, in place of the list's title."""
 
     @property
     def place(self) -> Place:
@@ -109,7 +113,7 @@ class OwnRole:
 class Doubt:
     """A question about an unclear row, or about the whole list as row 0.
 
-    `about` is `standing`, `place`, `person`, `holder`, `namesake` or `day`, or else `chair` or `vacancies`.
+    `about` is `standing`, `place`, `person`, `holder`, `namesake`, `day` or `title`, or else `chair` or `vacancies`.
     """
 
     at: str
@@ -148,6 +152,8 @@ class Roster:
     """Everyone who needs an answer about their vote, including those who have one."""
     organisations: Sequence[str] | None = None
     """The organisations that have been named, if the list supplies its own titles."""
+    retitlable: dict[str, str] = field(default_factory=dict)
+    """The name of each person whose office or title can be typed, by `Claim.at`."""
     questions: list[Doubt] = field(default_factory=list)
     """Every question, including those already answered."""
     left_out: list[tuple[int, str]] = field(default_factory=list)

@@ -12,7 +12,8 @@ from bot.rules.facts.findings import Refusal
 from bot.rules.terms.interests import NOTHING, Confirms
 from bot.services.checks.permissions import check_role
 from bot.services.interests.declarations import DeclareInterest, declare_interest
-from bot.services.participants.body_roles import members, roles_in, those_presiding
+from bot.services.participants.acting_chair import list_acting_chairs
+from bot.services.participants.body_roles import members, roles_in
 from bot.services.participants.duty_dates import holds_since
 from bot.services.shared_writes.messages import notify_about_body
 from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
@@ -98,7 +99,7 @@ def _notify_answer(tx: Transaction, body: Body, confirmation: Confirmation, roun
         notify_about_body(tx, PROMPT, body, person, round_.id, data=data, anew=True)
     if confirmation.confirmed:
         return
-    for chair in those_presiding(tx, body):
+    for chair in list_acting_chairs(tx, body):
         notify_about_body(tx, "member-stops", body, chair, confirmation.id, data={"body": body.name, "person": person})
 
 
@@ -249,6 +250,6 @@ def _report_overdue(tx: Transaction, body: Body, round_: Round, now: datetime) -
     if not silent:
         return 0
     data = {**prompt_data(tx, body, round_), "people": list(silent)}
-    for person in those_presiding(tx, body):
+    for person in list_acting_chairs(tx, body):
         notify_about_body(tx, "confirmations-missing", body, person, round_.id, data=data)
     return 1

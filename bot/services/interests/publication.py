@@ -11,7 +11,8 @@ from bot.rules.facts.findings import Refusal
 from bot.rules.terms.interests import NOTHING
 from bot.services.checks.permissions import Role, check_role
 from bot.services.interests.form import day_in
-from bot.services.participants.body_roles import members, those_presiding
+from bot.services.participants.acting_chair import list_acting_chairs
+from bot.services.participants.body_roles import members
 from bot.services.participants.contacts import select_outside, told_alone
 from bot.services.participants.decision_roles import SECRETARIAT
 from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
@@ -240,6 +241,6 @@ def withhold_interest(tx: Transaction, command: WithholdInterest) -> InterestWit
 def _ask_to_republish(tx: Transaction, body: Body) -> None:
     """Ask the secretariat or Chair to republish. The site is static, so withheld details stay on it until then."""
     data = {"body_name": body.name, "key": body.key, "person": tx.act.person}
-    for person in tx.officers(body.id, SECRETARIAT) or those_presiding(tx, body):
+    for person in tx.officers(body.id, SECRETARIAT) or list_acting_chairs(tx, body):
         key = make_key("details-withheld", tx.new_id(), person)
         tx.post("details-withheld", body=body.id, to=person, key=key, data=data)

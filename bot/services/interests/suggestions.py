@@ -164,12 +164,17 @@ def suggest_on(tx: Transaction, decision: Decision, now: datetime) -> int:
 
 
 def suggest_interest(tx: Transaction, interest: Interest, now: datetime) -> int:
-    """Send reminders of a new interest for each open decision that it seems to concern, and return their number."""
-    return sum(
-        _suggest_all(tx, decision, bearing((interest,), tx, decision, now)) + suggest_to_contractors(tx, decision, now)
-        for decision in tx.decisions(body=interest.body, state=DecisionState.OPEN, limit=LIMIT)
-        if decision.closes_at is None or now < decision.closes_at
-    )
+    """Send reminders of a new interest for each open decision that it seems to concern, and return their number.
+
+    That leaves out a decision that its owner may not read, because it would confirm a guess at a name in it.
+    """
+    count = 0
+    for decision in tx.decisions(body=interest.body, state=DecisionState.OPEN, limit=LIMIT):
+        if decision.closes_at is None or now < decision.closes_at:
+            sent = _suggest_all(tx, decision, bearing((interest,), tx, decision, now))
+            sent += suggest_to_contractors(tx, decision, now)
+            count += sent if can_read_decision(tx, decision, interest.person) else 0
+    return count
 
 
 def suggest_to_alternate(tx: Transaction, decision: Decision, person: str, now: datetime) -> int:
@@ -249,8 +254,8 @@ def _suggest_all(tx: Transaction, decision: Decision, interests: tuple[Interest,
 
 
 def _suggest(tx: Transaction, decision: Decision, interest: Interest, seat: str, person: str) -> bool:
-    """Send the reminder once. Return False if the person has already declared an interest in this decision."""
-    if has_declared(tx, decision.id, person):
+    """Send the reminder once. Return False if the person has already declared an interest, or may not read it."""
+    if has_declared(tx, decision.id, person) or not can_read_decision(tx, decision, person):
         return False
     data = {
         "interest": interest.id,

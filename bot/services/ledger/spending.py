@@ -383,8 +383,6 @@ class SpendingStatus:
     """It passed as an ordinary decision, and a member named a cost only afterwards."""
     answers: tuple[SpentAnswer, ...] = ()
     """The amounts recorded on any version of the proposal, oldest first. Each replaces the one before."""
-    is_answer_restated: bool = False
-    """The last of them follows from a correction, so past balances allow for it too."""
 
     @property
     def needs_amount(self) -> bool:
@@ -452,7 +450,8 @@ def find_account(tx: Transaction, decision: Decision, until: datetime | None = N
     versions = list_versions(tx, decision)
     if not any(is_spending(tx, version) or version.correction for version in versions):
         return None
-    accounts = build_ledger(read_versions(tx, versions, until), until)
+    facts = [_restore_spent(tx, decision.body, version, until) for version in read_versions(tx, versions, until)]
+    accounts = build_ledger(facts, until)
     return next((account for account in accounts if decision.id in account.versions), None)
 
 
@@ -467,7 +466,7 @@ def find_spending_status(tx: Transaction, decision: Decision, until: datetime | 
     state = states.get(decision.id)
     status = SpendingStatus(declined=state is State.DECLINED, refused=state is State.NOT_RATIFIED, state=state)
     if account.answers and decision.id == _choose_subject(tx, account, decision.id):
-        status = replace(status, answers=_list_answers(tx, account), is_answer_restated=account.is_answer_restated)
+        status = replace(status, answers=_list_answers(tx, account))
     if account.last_ended is None or decision.id != _choose_subject(tx, account, account.last_ended):
         return status
     spender = tx.decision(account.spender) if account.spender != decision.id else None
@@ -586,10 +585,15 @@ def _restore_amounts(tx: Transaction, earlier: Decision, version: Version, close
     current = tx.decision(earlier.id)
     if current is not None and current.names_spending and not earlier.names_spending:
         version = replace(version, cost=None)  # The correction that gave it a cost also made its type spending.
-    if version.spent is None or version.spent.at <= closed_at:
+    return _restore_spent(tx, earlier.body, version, closed_at)
+
+
+def _restore_spent(tx: Transaction, body: str, version: Version, at: datetime | None) -> Version:
+    """Put back the amount already spent that had been given by then, if it has since been changed."""
+    if at is None or version.spent is None or version.spent.at <= at:
         return version
-    events = [event for event in tx.entries_of(earlier.body, COMMITTED) if earlier.id.encode() in event.bytes]
-    sums = [Sum(event.at, json.loads(event.bytes)["data"]["amount_pence"]) for event in events if event.at <= closed_at]
+    events = [event for event in tx.entries_of(body, COMMITTED) if version.decision.encode() in event.bytes]
+    sums = [Sum(event.at, json.loads(event.bytes)["data"]["amount_pence"]) for event in events if event.at <= at]
     return replace(version, spent=sums[-1] if sums else None)
 
 

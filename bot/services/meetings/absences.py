@@ -251,7 +251,7 @@ def _report_time_away(tx: Transaction, body: Body, command: ReportAbsence) -> Ab
         return refusal
     current = list_current_cover(tx, body.id, with_requests=True)
     cover = [m for m in current if m.given_by == command.act.person and meet(tx, span_of(m), span)]
-    called = next((m for m in cover if m.called_for and m.id not in earlier), None)
+    called = next((m for m in cover if m.called_for and m.id not in earlier and command.cover != PROXY), None)
     if called is not None:
         outcome = replace(outcome, asked=called.person, is_covered=True, request=f"mandate:{called.id}")
     if absence is None:
@@ -315,13 +315,18 @@ def _send_apologies(tx: Transaction, body: Body, span: Span, meetings: list[Meet
 
 
 def _replace_earlier_cover(tx: Transaction, body: Body, span: Span, request: str, named: Mandate | None) -> None:
-    """End the member's own arrangement for this one meeting, if they have asked someone else instead."""
+    """End the member's own deputy or proxy for this one meeting, if they have asked someone else to be that instead."""
     meeting = tx.meeting(span.meeting) if span.meeting else None
     cover = list_meeting_cover(tx, meeting, with_requests=True) if meeting else []
     own = [mandate for mandate in cover if mandate.given_by == tx.act.person and mandate.meeting]
     new = named or next((mandate for mandate in own if f"mandate:{mandate.id}" == request), None)
     for mandate in own:
-        if new and mandate.id != new.id and mandate.seat == new.seat and not mandate.called_for:
+        if (
+            new
+            and mandate.id != new.id
+            and (mandate.seat, mandate.kind) == (new.seat, new.kind)
+            and not mandate.called_for
+        ):
             end(tx, body, mandate, ENDED_ON_REQUEST)
 
 

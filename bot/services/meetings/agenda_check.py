@@ -10,11 +10,11 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from bot.rules.facts.findings import Finding
-from bot.rules.parsing.agendas import SUB_ITEM, AgendaLine, Standing, is_whole_agenda, mentions_minutes, read_agenda
+from bot.rules.parsing.agendas import SUB_ITEM, AgendaLine, Standing, read_agenda
+from bot.services.agenda.automatic_items import leave_due
 from bot.services.agenda.items import is_in_notice, is_late_from, names_matters, set_title
 from bot.services.agenda.line_matching import (
     Match,
-    Revision,
     add_parts,
     list_line_headings,
     list_markers,
@@ -27,10 +27,10 @@ from bot.services.agenda.order import is_listed
 from bot.services.agenda.pasting import (
     can_move_to_part_two,
     check_lines,
+    choose_item_for_decisions,
     enter_lines,
     mark_shared,
     resume_matter,
-    suggest_shared,
 )
 from bot.services.agenda.sub_items import can_put_under, find_named_heading, must_keep_heading, separate_item
 from bot.services.agenda.unfinished_business import find_item_links, take_off
@@ -40,28 +40,37 @@ from bot.services.checks.fields import (
     FieldErrors,
     check_words,
     clean_text,
+    entry_error,
     wrong_fields,
 )
 from bot.services.checks.permissions import check_role
 from bot.services.decisions.interests import join_matters
 from bot.services.matters.headings import is_relative
 from bot.services.matters.resemblance import Wording
+from bot.services.meetings.agenda_questions import KEEP, LEAVE_OFF, NOT_TAKEN, DecisionsQuestion, Row, read_paste
 from bot.services.participants.confidentiality import is_item_hidden
+from bot.services.participants.kept_out import (
+    KEPT_FROM,
+    KeptOutChange,
+    check_kept_from,
+    check_kept_out_change,
+)
 from bot.services.participants.meeting_facts import MeetingFacts
 from bot.services.participants.meeting_roles import roles_at
-from bot.services.participants.proxy_instructions import list_voted_items, list_with_headings
-from bot.services.participants.recusals import list_declared_at
 from bot.services.results.earlier_matters import NO_LINKS, Links, NewBusiness
 from bot.services.shared_writes.matter_questions import record_links
 from storage.facts import AgendaItem, ItemKind
 from storage.facts.proposals import PART_TWO, PUBLIC
 from storage.transaction import Transaction
 
-KEEP = "keep"
-LEAVE_OFF = "off"
+DECISIONS = "decisions"
+"""The name of the question of which line ratifications and chair's actions go under, and the key of its answer."""
 ROW_PREFIX = "line."
 """A row's key follows this in the name of its field."""
-PART_TWO_REASON = "part_two_reason"
+PUBLIC_TITLE = "public_title."
+"""A line's key follows this in the name of the field for what everyone sees of it."""
+MAX_CLOSED_LINES = 30
+"""A form has room to ask that about this many lines."""
 ITEM = "to-item"
 PART = "to-part"
 NESTED = "to-nested"
@@ -72,7 +81,6 @@ ROLE_PREFIX = "role-"
 UNCHECKED = "agenda-unchecked"
 MAX_ROWS = 190
 """The answers to this many rows fit in a button's value. It is well above the longest agenda that can be pasted."""
-_FORMALITIES = (Standing.WELCOME, Standing.MATTERS_ARISING, Standing.OTHER_BUSINESS)
 
 
 def find_title_links(
@@ -120,17 +128,17 @@ def _link_matter(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, links
         join_matters(tx, item.matter, links.matter)
 
 
-def check_title(meeting: MeetingFacts, item: AgendaItem, title: str) -> Finding | None:
+def check_title(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, title: str) -> Finding | None:
     """Return why an item can't have this new title, or None."""
     # Notice is judged by the title, so an item must not gain it by being given a title that was in the notice.
-    is_borrowed = title != item.title and is_in_notice(title, meeting.sitting.matters) and title not in item.titles
-    if is_borrowed:
+    renamed = replace(item, title=title, former_titles=item.title, renamed_at=tx.now())
+    if title not in item.titles and is_in_notice(tx, meeting, renamed):
         return Finding(code="title-in-notice", met=False, reading="entry")
-    return check_not_in_notice(meeting, item) or check_words(title, name="title", limit=ITEM_TITLE_LIMIT)
+    return check_not_in_notice(tx, meeting, item) or check_words(title, name="title", limit=ITEM_TITLE_LIMIT)
 
 
-def check_not_in_notice(meeting: MeetingFacts, item: AgendaItem) -> Finding | None:
-    if not names_matters(meeting) or not is_in_notice(item.title, meeting.sitting.matters):
+def check_not_in_notice(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> Finding | None:
+    if not names_matters(meeting) or not is_in_notice(tx, meeting, item):
         return None
     kind = meeting.terms.meetings.kinds[meeting.meeting.kind]
     return Finding(code="item-in-notice", clause=kind.clause, met=False, reading=kind.reading)
@@ -148,12 +156,21 @@ class LineAnswers:
     version: str = ""
     """What `AgendaCheck.get_version` gave for the check that was shown."""
     chosen: Mapping[str, str] = field(default_factory=dict)
-    """A line's key, `KEEP` or `LEAVE_OFF`, by the row's key."""
+    """A line's key, `KEEP`, `LEAVE_OFF` or `NOT_TAKEN`, by the row's key."""
     is_from_draft: bool = False
     """Business that has arrived since they were given needs no answer, unless it may be one of the lines."""
     part_two: tuple[str, ...] = ()
     """The keys of the lines that were chosen as confidential, or `PUBLIC`. It is empty until that is answered."""
-    part_two_reason: str = ""
+    public_titles: Mapping[str, str] = field(default_factory=dict)
+    """What everyone sees of each confidential line, by its key. A draft from before 0.9.0 has one for all, under ""."""
+    kept_from: tuple[str, ...] = ()
+    """Who must not read which line: its key, a colon and their ID."""
+
+    def list_kept_from(self, line: str) -> list[str]:
+        return [person for key, _, person in (answer.partition(":") for answer in self.kept_from) if key == line]
+
+    def get_public_title(self, line: str) -> str:
+        return clean_text(self.public_titles.get(line, self.public_titles.get("", "")))
 
     def get_role(self, line: str) -> str:
         return self.chosen.get(ROLE_PREFIX + line, "")
@@ -172,18 +189,6 @@ class LineAnswers:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Row:
-    key: str
-    match: Match
-    preset: str
-    """It is empty for an unmatched item whose line would otherwise become a new item, without its safeguards."""
-    otherwise: tuple[str, ...]
-    """The answers that are offered besides the lines."""
-    is_asked: bool = True
-    """A formality, such as the welcome, has no menu if it gives way to the pasted agenda. Its preset applies."""
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
 class AgendaCheck:
     meeting: MeetingFacts
     lines: Mapping[str, AgendaLine]
@@ -195,6 +200,7 @@ class AgendaCheck:
     """It changes whenever the lines do."""
     section: int | None = None
     """The index of a chosen line that has no number, and so takes everything after it to Part II."""
+    decisions: DecisionsQuestion | None = None
 
     def get_version(self, answers: LineAnswers) -> str:
         """Return the version with what the answers make confidential, so that she must have seen exactly that."""
@@ -208,8 +214,45 @@ class AgendaCheck:
             chosen.update(range(self.section, len(self.lines)))
         return add_parts(chosen, list_line_headings(list(self.lines.values())))
 
+    def list_confidential(self, answers: LineAnswers) -> set[int]:
+        """Return the indexes of the covered lines, and of those that stand for confidential items, with their parts."""
+        matches = (match for match in self.list_matches(answers) if match.item and not match.is_part)
+        known = {match.line for match in matches if match.item and match.item.confidential is not None}
+        headings = list_line_headings(list(self.lines.values()))
+        return self.list_covered(answers) | add_parts({at for at in known if at is not None}, headings)
+
+    def list_closed_business(self, answers: LineAnswers) -> dict[int, str]:
+        """Return, by index, the key of each confidential line that has its own answer to who must not read it."""
+        covered, headings = self.list_covered(answers), list_line_headings(list(self.lines.values()))
+        keys = ((at, key) for at, key in enumerate(self.lines) if at in covered)
+        return {at: key for at, key in keys if headings[at] not in covered or answers.list_kept_from(key)}
+
+    def list_closed_headings(self, answers: LineAnswers) -> dict[int, str]:
+        """Return, by index, the key of each confidential line that needs a public title. Its parts share that."""
+        covered, headings = self.list_covered(answers), list_line_headings(list(self.lines.values()))
+        return {at: key for at, key in enumerate(self.lines) if at in covered and headings[at] not in covered}
+
+    def map_public_titles(self, answers: LineAnswers) -> dict[int, str]:
+        """Return what everyone sees of each confidential line, by index."""
+        titles = {at: answers.get_public_title(key) for at, key in self.list_closed_headings(answers).items()}
+        for at, heading in enumerate(list_line_headings(list(self.lines.values()))):
+            if heading in titles:
+                titles[at] = titles[heading]
+        return titles
+
+    def get_decisions_answer(self, answers: LineAnswers) -> str:
+        """Return the answer to `DECISIONS`, or "" if it is not asked or has none that is still offered."""
+        answer = answers.chosen.get(DECISIONS, "")
+        return answer if self.decisions and (answer in self.lines or answer in self.decisions.otherwise) else ""
+
+    def find_decisions_line(self, answers: LineAnswers) -> int | None:
+        answer = self.get_decisions_answer(answers)
+        return next((at for at, key in enumerate(self.lines) if key == answer), None)
+
     def get_answer(self, row: Row, answers: LineAnswers) -> str:
         """Return the answer to a row, or "" if it has none that is still offered."""
+        if row.is_grouped and (shared := self.get_decisions_answer(answers)):
+            return shared if shared in self.lines or shared in row.otherwise else KEEP
         is_presumed = not row.is_asked or (answers.is_from_draft and row.preset in row.otherwise)
         answer = answers.chosen.get(row.key, row.preset if is_presumed else "")
         return answer if answer in self.lines or answer in row.otherwise else ""
@@ -217,7 +260,8 @@ class AgendaCheck:
     def list_matches(self, answers: LineAnswers) -> list[Match]:
         """Return each row's match as it was answered."""
         indexes = {key: at for at, key in enumerate(self.lines)}
-        return mark_shared([replace(row.match, line=indexes.get(self.get_answer(row, answers))) for row in self.rows])
+        matches = [replace(row.match, line=indexes.get(self.get_answer(row, answers))) for row in self.rows]
+        return mark_shared(matches, self.find_decisions_line(answers))
 
     def suggest_outline(self, answers: LineAnswers) -> list[AgendaLine]:
         """Return the lines with their parts marked, before any change that the person made to the outline."""
@@ -256,46 +300,20 @@ def build_check(
     lines = read_agenda(text, restart)
     section = next((at for at, line in enumerate(lines) if line.row == restart), None)
     line_keys = _make_keys(map(str, lines))
-    items = tx.items(meeting.meeting.id)
-    is_first_paste = not any(item.label or (item.standing and item.title and not item.decision) for item in items)
-    replaces_defaults = is_first_paste and (is_whole_agenda(lines) or _lists_minutes(lines, items))
-    matches = match_lines(tx, meeting, lines, is_shown=True)
-    revision = Revision(matches, mark_parts(lines, matches, section))
-    revision.match_reworded()
-    suggest_shared(matches)
-    at_risk = {item.id for item in _list_acted_on(tx, meeting, items) if revision.may_repeat(item)}
-    headings = list_line_headings(mark_parts(lines, matches, section))
-    taken = {match.line for match in matches}
-    free = [line for at, line in enumerate(lines) if at not in taken]
-    rows = []
-    for match in matches:
-        otherwise = _list_other_answers(meeting, match.item, items)
-        if match.line is not None:
-            preset = line_keys[match.line]
-        elif match.item and (match.item.confidential is not None or match.item.id in at_risk):
-            preset = ""
-        elif match.item and match.standing is Standing.DECLARATIONS:
-            preset = "" if (replaces_defaults and free) or revision.may_have_line(match.item) else KEEP
-        elif match.item and match.item.kind is ItemKind.MINUTES and replaces_defaults:
-            preset = "" if any(mentions_minutes(line.title) for line in free) else KEEP
-        else:
-            preset = LEAVE_OFF if replaces_defaults and LEAVE_OFF in otherwise else KEEP
-        gives_way = preset == LEAVE_OFF or (match.line is not None and headings[match.line] is None)
-        is_asked = not (gives_way and match.standing in _FORMALITIES)
-        rows.append(Row(key="", match=match, preset=preset, otherwise=otherwise, is_asked=is_asked))
-    rows.sort(key=_rank_row)
+    paste = read_paste(tx, meeting, lines, section)
+    rows = sorted((paste.build_row(match, line_keys) for match in paste.matches), key=_rank_row)
     keys = _make_keys(f"{_identify(tx, row.match, stored)} {row.preset}" for row in rows)
     rows = [replace(row, key=key) for row, key in zip(rows, keys, strict=True)]
     excess = [row.key for row in rows if row.preset == KEEP][: max(len(rows) - MAX_ROWS, 0)]
-    asked = tuple(row for row in rows if row.key not in excess)
-    by_key = dict(zip(line_keys, lines, strict=True))
-    return AgendaCheck(meeting=meeting, lines=by_key, rows=asked, stored=stored, version=version, section=section)
-
-
-def _lists_minutes(lines: Sequence[AgendaLine], items: Sequence[AgendaItem]) -> bool:
-    """Return whether one of several lines may be the minutes that are to be approved, in words of its own."""
-    is_due = any(item.kind is ItemKind.MINUTES for item in items)
-    return is_due and len(lines) > 1 and any(mentions_minutes(line.title) for line in lines)
+    return AgendaCheck(
+        meeting=meeting,
+        lines=dict(zip(line_keys, lines, strict=True)),
+        rows=tuple(row for row in rows if row.key not in excess),
+        stored=stored,
+        version=version,
+        section=section,
+        decisions=paste.ask_about_decisions(line_keys),
+    )
 
 
 def _find_restart(lines: Sequence[AgendaLine], chosen: Collection[str]) -> int | None:
@@ -315,24 +333,6 @@ def _rank_row(row: Row) -> tuple[bool, bool, int]:
     """Those that need an answer come first, with business before the declarations."""
     is_last_question = not row.preset and row.match.standing is Standing.DECLARATIONS
     return bool(row.preset), is_last_question, -1 if row.match.line is None else row.match.line
-
-
-def _list_acted_on(tx: Transaction, meeting: MeetingFacts, items: Sequence[AgendaItem]) -> list[AgendaItem]:
-    """Return the items that have an interest or a proxy vote, whether their own or a heading's."""
-    declared = {entry.item for entry in list_declared_at(tx, meeting.meeting.id)}
-    acted_on = list_voted_items(tx, meeting.meeting) | declared
-    agenda = {item.id: item for item in items}
-    return [item for item in items if acted_on.intersection(list_with_headings(agenda, item.id))]
-
-
-def _list_other_answers(meeting: MeetingFacts, item: AgendaItem | None, items: Sequence[AgendaItem]) -> tuple[str, ...]:
-    """Only a standing item of Quorate's own can be left off here, and only if it is unsent and has nothing added."""
-    if item is None:
-        return (LEAVE_OFF,)
-    is_default = item.kind is ItemKind.STANDING and meeting.sitting.agenda_agreed_at is None
-    additions = (item.title, item.label, item.papers, item.uploads, item.note, item.presenter, item.confidential)
-    has_parts = any(other.heading == item.id for other in items)
-    return (LEAVE_OFF, KEEP) if is_default and not any(additions) and not has_parts else (KEEP,)
 
 
 def _identify(tx: Transaction, match: Match, stored: Collection[str]) -> str:
@@ -370,11 +370,16 @@ def check_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | No
             return errors
         if (errors := _check_rows(tx, check, answers)) is not None:
             return errors
-        is_answered = answers.part_two == (PUBLIC,) or check.list_covered(answers)
-        if not is_answered or not all(check.get_answer(row, answers) for row in check.rows):
+        if not _is_answered(check, answers):
             return unchecked
     placed = sum(match.line is not None and not match.is_part for match in _list_matches(tx, check, answers))
     return wrong_fields({name: check_lines(list(check.lines.values()), tx.items(check.meeting.meeting.id), placed)})
+
+
+def _is_answered(check: AgendaCheck, answers: LineAnswers) -> bool:
+    has_part_two = answers.part_two == (PUBLIC,) or bool(check.list_covered(answers))
+    has_decisions = check.decisions is None or answers.is_from_draft or bool(check.get_decisions_answer(answers))
+    return has_part_two and has_decisions and all(check.get_answer(row, answers) for row in check.rows)
 
 
 def _list_separated(check: AgendaCheck, answers: LineAnswers) -> list[AgendaItem]:
@@ -398,13 +403,35 @@ def _check_outline(tx: Transaction, check: AgendaCheck, answers: LineAnswers) ->
 
 
 def _check_part_two(tx: Transaction, check: AgendaCheck, answers: LineAnswers) -> FieldErrors | None:
-    """Part II needs a reason, and moving someone else's item there needs the usual permission."""
-    covered, reason = check.list_covered(answers), clean_text(answers.part_two_reason)
-    errors = {PART_TWO_REASON: check_words(reason, name="reason", limit=REASON_LIMIT, required=bool(covered))}
+    """Each closed item needs a public title, and moving someone else's item to Part II needs the usual permission."""
+    covered, closed = check.list_covered(answers), check.list_closed_headings(answers).values()
+    if len(closed) > MAX_CLOSED_LINES:
+        return wrong_fields({PART_TWO: entry_error("closed-lines-too-many", most=MAX_CLOSED_LINES)})
+    errors = {PUBLIC_TITLE + key: _check_public_title(answers.get_public_title(key)) for key in closed}
+    errors[KEPT_FROM] = None if any(errors.values()) else _check_kept_out(tx, check, answers)
     moving = (match.item for match in check.list_matches(answers) if match.item and match.line in covered)
     if any(can_move_to_part_two(item) and item.proposed_by != tx.act.person for item in moving):
         errors[PART_TWO] = check_role("confidence", roles_at(tx, check.meeting, tx.act.person), check.meeting.terms)
+    if check.find_decisions_line(answers) in check.list_confidential(answers):  # It would hide open decisions.
+        errors[DECISIONS] = entry_error("decisions-line-closed")
     return wrong_fields(errors)
+
+
+def _check_public_title(title: str) -> Finding | None:
+    return check_words(title, name="reason", limit=REASON_LIMIT) if title else entry_error("public-title-empty")
+
+
+def _check_kept_out(tx: Transaction, check: AgendaCheck, answers: LineAnswers) -> Finding | None:
+    items, titles = _map_chosen_items(check, answers), check.map_public_titles(answers)
+    for at, key in check.list_closed_business(answers).items():
+        people = tuple(answers.list_kept_from(key))
+        if (item := items.get(key)) is not None:
+            finding = check_kept_out_change(tx, item, KeptOutChange(added=people), titles[at])
+        else:
+            finding = check_kept_from(tx, check.meeting.body.id, people, titles[at])
+        if finding is not None:
+            return finding
+    return None
 
 
 def _check_rows(tx: Transaction, check: AgendaCheck, answers: LineAnswers) -> FieldErrors | None:
@@ -428,7 +455,7 @@ def _check_rows(tx: Transaction, check: AgendaCheck, answers: LineAnswers) -> Fi
         elif answer in spreading:
             errors[ROW_PREFIX + row.key] = Finding(code="heading-spreads", met=False, reading="entry")
         elif (item := _find_renamed(row.match, check.lines[answer])) and item.id in check.stored:
-            errors[ROW_PREFIX + row.key] = check_title(check.meeting, item, check.lines[answer].title)
+            errors[ROW_PREFIX + row.key] = check_title(tx, check.meeting, item, check.lines[answer].title)
     return wrong_fields(errors)
 
 
@@ -508,13 +535,23 @@ def apply_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | No
     for row in check.rows:
         if answers and row.match.item and check.get_answer(row, answers) == LEAVE_OFF:
             take_off(tx, check.meeting, row.match.item)
+        elif answers and row.match.item and check.get_answer(row, answers) == NOT_TAKEN:
+            leave_due(tx, check.meeting, row.match.item)
+    if answers and check.decisions and check.decisions.preset in check.lines and check.get_decisions_answer(answers):
+        choose_item_for_decisions(tx, check.meeting.meeting.id, "")  # The answer replaces any earlier one.
     renamed = []
     for match in matches if answers else ():
         if match.line is not None and (item := _find_renamed(match, lines[match.line])):
             title = lines[match.line].title
             renamed.append((item, title, find_title_links(tx, item, title, {}, can_ask=False)))
-    reasons = dict.fromkeys(check.list_covered(answers), clean_text(answers.part_two_reason)) if answers else {}
-    added = enter_lines(tx, check.meeting, lines, late=late, matches=matches, reasons=reasons)
+    reasons = check.map_public_titles(answers) if answers else {}
+    kept = (
+        {at: answers.list_kept_from(key) for at, key in check.list_closed_business(answers).items()} if answers else {}
+    )
+    under = check.find_decisions_line(answers) if answers else None
+    added = enter_lines(
+        tx, check.meeting, lines, late=late, matches=matches, reasons=reasons, kept_from=kept, decisions_line=under
+    )
     waiting = [
         rename(tx, check.meeting, tx.item(item.id) or item, title, links, can_wait=late)
         for item, title, links in renamed

@@ -37,8 +37,9 @@ from bot.services.agenda.automatic_items import (
     remove_outside_minutes,
 )
 from bot.services.agenda.items import is_late_from, lies_ahead
-from bot.services.agenda.order import is_listed, list_part, move_within_part
-from bot.services.agenda.papers import replace_links
+from bot.services.agenda.later_business import keep_from
+from bot.services.agenda.order import is_listed, list_group, move_to_position
+from bot.services.agenda.papers import circulate_agenda, has_unsent_papers, replace_links
 from bot.services.agenda.pasting import check_lines, clean_agenda
 from bot.services.agenda.schedule import Schedule
 from bot.services.agenda.sub_items import (
@@ -65,9 +66,15 @@ from bot.services.meetings.agenda_check import (
     rename,
 )
 from bot.services.participants.confidentiality import is_item_hidden
+from bot.services.participants.kept_out import (
+    KEPT_FROM,
+    NO_CHANGE,
+    KeptOutChange,
+    check_kept_out_change,
+)
 from bot.services.participants.meeting_facts import ItemQuery, MeetingFacts, MeetingQuery, is_agenda_past
 from bot.services.participants.meeting_roles import list_agreeing_seats, load_meeting, unfit_at
-from bot.services.shared_writes.meeting_messages import post_agenda, tell_at
+from bot.services.shared_writes.meeting_messages import tell_at
 from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
 from bot.services.shared_writes.sittings import change
 from storage.facts import Act, AgendaItem, Agreement, Consent, ItemKind
@@ -119,6 +126,7 @@ class EditItem:
     """As in `OpenDecision`."""
     leaves_heading: str | None = None
     """The ID of the heading that it is no longer a part of."""
+    kept_out: KeptOutChange = NO_CHANGE
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -126,7 +134,7 @@ class MoveItem:
     act: Act
     item: str
     by: int
-    """How many places down. A negative number moves it up. It stays in its part."""
+    """How many places down. A negative number moves it up."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -209,7 +217,7 @@ def _prepare_check(tx: Transaction, meeting: MeetingFacts, command: AddItems) ->
 
 
 def edit_item(tx: Transaction, command: EditItem) -> AgendaEdited | Refusal | FieldErrors:
-    """Change an item's title, number, position, presenter, time or papers."""
+    """Change an item's title, number, position, presenter, time or papers, or who it is kept from."""
     loaded = _load_item(tx, command.item)
     if isinstance(loaded, Refusal):
         return loaded
@@ -224,7 +232,8 @@ def edit_item(tx: Transaction, command: EditItem) -> AgendaEdited | Refusal | Fi
     if "label" in details and not is_separated:
         errors["label"] = errors["label"] or _check_number(tx, item, clean_text(command.label or "") or None)
     if title is not None:
-        errors["title"] = _check_title(meeting, item, title)
+        errors["title"] = _check_title(tx, meeting, item, title)
+    errors[KEPT_FROM] = check_kept_out_change(tx, item, command.kept_out, item.confidential)
     if (error := wrong_fields(errors)) is not None:
         return error
     links = find_title_links(tx, item, title, command.same_matter)
@@ -234,6 +243,7 @@ def edit_item(tx: Transaction, command: EditItem) -> AgendaEdited | Refusal | Fi
     before = tx.items(item.meeting)
     is_changed = command.position is not None and _move_and_log(tx, item, numbers.index(command.position))
     _store_details(tx, meeting, item, details)
+    keep_from(tx, item, command.kept_out.added, command.kept_out.removed)
     if is_separated:
         separate_item(tx, tx.item(item.id) or item, before)
     elif "label" in details:
@@ -267,7 +277,7 @@ def move_item(tx: Transaction, command: MoveItem) -> AgendaEdited | Refusal:
     if isinstance(loaded, Refusal):
         return loaded
     meeting, item = loaded
-    if is_listed(item) and _move_and_log(tx, item, list_part(tx.items(item.meeting), item).index(item) + command.by):
+    if is_listed(item) and _move_and_log(tx, item, list_group(tx.items(item.meeting), item).index(item) + command.by):
         note_edit(tx, meeting)
     return AgendaEdited(meeting=item.meeting)
 
@@ -348,13 +358,13 @@ def _read_details(item: AgendaItem, command: EditItem) -> tuple[dict[str, str | 
 
 
 def _list_numbers(tx: Transaction, item: AgendaItem) -> list[str]:
-    """Return the positions that an item can have without leaving its part."""
+    """Return the positions that an item can have."""
     listed = [other for other in tx.items(item.meeting) if is_listed(other)]
-    return [str(listed.index(other) + 1) for other in list_part(listed, item)]
+    return [str(listed.index(other) + 1) for other in list_group(listed, item)]
 
 
 def _move_and_log(tx: Transaction, item: AgendaItem, index: int) -> bool:
-    is_moved = move_within_part(tx, item, index)
+    is_moved = move_to_position(tx, item, index)
     if is_moved:
         store_headings(tx, item.meeting)  # Moving changes the numbers that Quorate gave.
         order = [other.id for other in tx.items(item.meeting)]
@@ -362,10 +372,10 @@ def _move_and_log(tx: Transaction, item: AgendaItem, index: int) -> bool:
     return is_moved
 
 
-def _check_title(meeting: MeetingFacts, item: AgendaItem, title: str) -> Finding | None:
+def _check_title(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, title: str) -> Finding | None:
     if item.kind not in OWN_KINDS:
         return not_met(meeting.terms, "item-required", "meeting")
-    return check_title(meeting, item, title)
+    return check_title(tx, meeting, item, title)
 
 
 def _check_removable(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> Finding | None:
@@ -383,7 +393,7 @@ def _check_removable(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -
     needs_setter = needs_setter and not is_agenda_past(meeting.meeting, meeting.sitting, tx.now())
     if needs_setter and check_may_agree(tx, meeting, tx.act.person) is not None:
         return not_met(meeting.terms, "removal-needs-setter", "meeting")
-    return check_not_in_notice(meeting, item)
+    return check_not_in_notice(tx, meeting, item)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -488,9 +498,9 @@ def _is_already_asked(tx: Transaction, meeting: MeetingFacts, person: str) -> bo
 
 
 def _send_update(tx: Transaction, meeting: MeetingFacts) -> AgendaSent | Refusal:
-    if meeting.sitting.agenda_edited_at is None:
+    if meeting.sitting.agenda_edited_at is None and not has_unsent_papers(tx, meeting):
         return refuse_at(tx, EDIT, not_met(meeting.terms, "agenda-unchanged", "meeting"), meeting)
-    post_agenda(tx, meeting, tx.now(), is_update=True)
+    circulate_agenda(tx, meeting, is_update=True)
     tx.log(meeting.body.id, "slack:agenda:update-sent", {"meeting": meeting.meeting.id})
     return AgendaSent(meeting=meeting.meeting.id, sent=Sent.UPDATE)
 

@@ -12,7 +12,7 @@ from bot.services.agenda.items import too_late
 from bot.services.checks.fields import FieldErrors, check_words, clean_text
 from bot.services.meetings.quorum import quorum_at
 from bot.services.participants.attendance import load_attendance_list
-from bot.services.participants.cover import lasts, list_current_cover, list_meeting_cover
+from bot.services.participants.cover import drop_wider_proxies, lasts, list_current_cover, list_meeting_cover
 from bot.services.participants.decision_roles import SECRETARIAT
 from bot.services.participants.meeting_facts import MeetingFacts
 from bot.services.participants.meeting_roles import load_meeting, unfit_at
@@ -20,6 +20,7 @@ from bot.services.participants.presiding import find_absentees, find_expected_ch
 from bot.services.participants.proxy_instructions import add_unheld, apply_instructions, has_lodged_votes
 from bot.services.participants.seats import list_vacated_seats
 from bot.services.results.roll import assemble_roll
+from bot.services.results.voters import Voter, map_reserves
 from bot.services.shared_writes.meeting_messages import retell_at, tell_at
 from bot.services.shared_writes.messages import retire_request
 from bot.services.shared_writes.proxy_messages import has_apologies_message, will_confirm_apologies
@@ -70,6 +71,8 @@ class Absent:
     """The member's named deputies who cover this meeting for someone else."""
     has_votes: bool = False
     """The member has a proxy, and has lodged votes."""
+    voter: Voter | None = None
+    """Who casts their vote on business that they left open, if they have a deputy and a proxy in reserve."""
 
     @property
     def awaited(self) -> str:
@@ -80,7 +83,7 @@ class Absent:
 
 def arranged(tx: Transaction, house: MeetingFacts, seat: str) -> Absent:
     """Return the alternates, proxy and shared views that are in place for a seat at this meeting."""
-    cover = list_meeting_cover(tx, house.meeting, with_requests=True)
+    cover = drop_wider_proxies(list_meeting_cover(tx, house.meeting, with_requests=True))
     live = [mandate for mandate in cover if mandate.seat == seat]
     free = [mandate for mandate in cover if mandate.kind is MandateKind.PROXY and mandate.instruction is None]
     unusable = [mandate for mandate in free if mandate.seat == seat and sent_apologies(tx, house, mandate.person)]
@@ -88,8 +91,10 @@ def arranged(tx: Transaction, house: MeetingFacts, seat: str) -> Absent:
     excused = tuple(mandate.person for mandate in named if sent_apologies(tx, house, mandate.person))
     named = [mandate for mandate in named if mandate.person not in excused]
     accepted = [mandate for mandate in named if mandate.state is OfferState.ACCEPTED]
+    proxies = [mandate for mandate in live if mandate in free and mandate not in unusable]
     return Absent(
         seat=seat,
+        voter=_forecast_reserve(tx, house, accepted, proxies),
         has_votes=any(has_lodged_votes(tx, mandate) for mandate in live),
         alternates=tuple(mandate.person for mandate in accepted or named),
         accepted=bool(accepted),
@@ -101,6 +106,21 @@ def arranged(tx: Transaction, house: MeetingFacts, seat: str) -> Absent:
         busy_deputies=() if live else _list_busy_deputies(tx, house, seat, cover),
         proxy_givers=tuple(m.given_by for m in free if m.holder == seat and m.state is OfferState.ACCEPTED),
     )
+
+
+def _forecast_reserve(
+    tx: Transaction, meeting: MeetingFacts, deputies: Sequence[Mandate], proxies: Sequence[Mandate]
+) -> Voter | None:
+    """Return a seat's voter if one of these deputies comes, and that would leave one of these proxies in reserve."""
+    accepted = [proxy for proxy in proxies if proxy.state is OfferState.ACCEPTED]
+    if not (deputies and accepted):
+        return None
+    mandates = apply_instructions(tx, [*deputies, *accepted], meeting.meeting.id, None)
+    for deputy in sorted(deputies, key=lambda deputy: (deputy.meeting is None, deputy.begins_at is None)):
+        roll = assemble_roll(replace(meeting, there={deputy.seat: deputy.person}), mandates=mandates)
+        if voter := next(iter(map_reserves(meeting.terms, roll.facts).values()), None):
+            return voter
+    return None
 
 
 def _list_busy_deputies(tx: Transaction, meeting: MeetingFacts, seat: str, cover: Sequence[Mandate]) -> tuple[str, ...]:
@@ -151,7 +171,7 @@ def forecast_quorum(
     expected = replace(meeting, there=there, sitting=replace(meeting.sitting, presiding=chair))
     accepted = list_meeting_cover(tx, meeting.meeting)
     accepted += [replace(mandate, state=OfferState.ACCEPTED) for mandate in assumed if mandate not in accepted]
-    accepted = [mandate for mandate in accepted if mandate.seat not in vacated]
+    accepted = drop_wider_proxies(mandate for mandate in accepted if mandate.seat not in vacated)
     if meeting.terms.proxies is not None and meeting.terms.proxies.counts_as_present:
         accepted = add_unheld(tx, accepted, meeting.meeting, meeting.holders)
     mandates = apply_instructions(tx, accepted, meeting.meeting.id, None)

@@ -29,7 +29,7 @@ from bot.services.checks.fields import (
 from bot.services.checks.permissions import not_met
 from bot.services.decisions.outdated_notices import name_next_meeting
 from bot.services.meetings.agenda_check import (
-    PART_TWO_REASON,
+    PUBLIC_TITLE,
     AgendaCheck,
     LineAnswers,
     apply_answers,
@@ -50,6 +50,9 @@ from bot.services.meetings.notice import (
 )
 from bot.services.participants.body_roles import bodies_for, body_asked
 from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.participants.kept_out import (
+    KEPT_FROM,
+)
 from bot.services.participants.meeting_facts import MeetingFacts
 from bot.services.participants.meeting_roles import (
     days_off,
@@ -66,6 +69,7 @@ from bot.services.petitions.meeting_requests import (
     asked_for,
     find_request,
     grant_requests,
+    is_draft_hidden,
     list_callers,
     lock_requests,
     store_request,
@@ -74,7 +78,7 @@ from bot.services.shared_writes.meeting_messages import announce_at, noticed, te
 from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
 from bot.services.shared_writes.sittings import change
 from storage.facts import Act, Body, Meeting, SittingState
-from storage.facts.proposals import PART_TWO, PUBLIC, Proposal
+from storage.facts.proposals import MATCHED, PART_TWO, PUBLIC_LINES, Proposal
 from storage.queries.inbox import service_result
 from storage.transaction import Transaction
 
@@ -529,11 +533,31 @@ def draft_meeting(tx: Transaction, command: DraftMeeting) -> MeetingAsked | Fiel
     title = next(iter(matters_of(matters)), body.name)
     if (answers := command.line_answers) is not None:
         form["line_answers"] = answers.encode()
-        form |= {PART_TWO: " ".join(answers.part_two), PART_TWO_REASON: clean_text(answers.part_two_reason)}
-        if answers.part_two != (PUBLIC,):
+        form[PART_TWO] = " ".join(answers.part_two)
+        form |= {PUBLIC_TITLE + line: answers.get_public_title(line) for line in answers.public_titles}
+        form |= {KEPT_FROM: ",".join(answers.kept_from)} if answers.kept_from else {}
+        form |= _describe_confidential_lines(tx, command, answers)
+        if PUBLIC_LINES in form:
             title = body.name  # The first line may be confidential.
+    callers, matched = list_draft_recipients(tx, body, command.kind), form.get(MATCHED, "").split()
+    if barred := tuple(person for person in callers if is_draft_hidden(tx, matched, person)):
+        facts = {"callers": ", ".join(_list_names(tx, barred))}
+        return FieldErrors(errors={"matters": Finding(code="line-hidden-from-caller", met=False, facts=facts)})
     store_request(tx, body, beginning(title, TITLE_LIMIT), form)
     return MeetingAsked(petition="")
+
+
+def _describe_confidential_lines(tx: Transaction, command: DraftMeeting, answers: LineAnswers) -> dict[str, str]:
+    """Return what a draft keeps so that its messages, and anyone who must not read a line, can be spared it."""
+    with tx.rehearse() as trial:
+        check = preview_called_agenda(trial, command)
+    if check is None:
+        return {}
+    check = check.apply_outline(answers)
+    matched = (match.item.matter for match in check.list_matches(answers) if match.item and match.line is not None)
+    hidden = check.list_confidential(answers)
+    public = "\n".join(str(line) for at, line in enumerate(check.lines.values()) if at not in hidden)
+    return {MATCHED: " ".join(matched)} | ({PUBLIC_LINES: public} if hidden else {})
 
 
 def get_drafted_values(request: Proposal) -> dict[str, str]:
@@ -543,11 +567,14 @@ def get_drafted_values(request: Proposal) -> dict[str, str]:
 
 def get_drafted_answers(request: Proposal) -> LineAnswers:
     """Return the secretary's answers to the check of the agenda. A draft from an earlier release may lack some."""
+    names = (name for name in request.form or () if name.startswith(PUBLIC_TITLE))
+    titles = {name.removeprefix(PUBLIC_TITLE): request.get_answer(name) for name in names}
     return replace(
         LineAnswers.decode(request.get_answer("line_answers")),
         is_from_draft=True,
         part_two=tuple(request.get_answer(PART_TWO).split()),
-        part_two_reason=request.get_answer(PART_TWO_REASON),
+        public_titles=titles or {"": request.get_answer("part_two_reason")},
+        kept_from=tuple(filter(None, request.get_answer(KEPT_FROM).split(","))),
     )
 
 

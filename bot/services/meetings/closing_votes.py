@@ -17,7 +17,7 @@ from bot.services.decisions.closing import Closed, close_and_announce
 from bot.services.decisions.recorded_attendance import apply_earlier_denials, tell_counted
 from bot.services.matters.interests import has_interest
 from bot.services.meetings.chairing import check_chair_is_free
-from bot.services.participants.confidentiality import is_item_hidden
+from bot.services.participants.confidentiality import check_not_kept_out, is_item_hidden
 from bot.services.participants.meeting_facts import ItemQuery, MeetingFacts
 from bot.services.participants.meeting_roles import JUST_AFTER, load_meeting, unfit_at
 from bot.services.participants.presiding import Presider
@@ -71,7 +71,7 @@ def check_consensus(roll: MeetingRoll, decision_class: str = "") -> Finding | No
 
 def check_may_close(tx: Transaction, meeting: MeetingFacts, decision: Decision, person: str) -> Finding | None:
     """Return why a person can't close a vote, or None. The secretary records that the person in the chair closed it."""
-    finding = unfit_at(tx, "vote-closing", meeting, person)
+    finding = unfit_at(tx, "vote-closing", meeting, person) or check_not_kept_out(tx, decision, person)
     if finding is not None or person == meeting.presider:
         return finding
     # No one confirms members' own votes, so someone with an interest must not choose when they stop.

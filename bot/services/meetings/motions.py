@@ -35,6 +35,7 @@ from bot.services.decisions.starting_conditions import Tabling
 from bot.services.interests.suggestions import suggest_on
 from bot.services.matters.headings import find_scope, list_parts
 from bot.services.matters.interests import list_item_interests
+from bot.services.matters.kept_out import list_secretaries
 from bot.services.matters.resemblance import Wording
 from bot.services.meetings.attendance import open_in_slack
 from bot.services.meetings.chairing import check_chair_is_free, check_chair_is_known
@@ -61,8 +62,7 @@ from bot.services.meetings.same_matter import (
     separate_item,
 )
 from bot.services.meetings.write_up_attendance import check_list_is_known
-from bot.services.participants.confidentiality import item_told
-from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.participants.confidentiality import check_not_kept_out, item_told, list_kept_from
 from bot.services.participants.meeting_facts import (
     MeetingFacts,
     before_its_time,
@@ -234,7 +234,8 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     item, meeting = lock_item(tx, command.item)
     if item is None or meeting is None:
         return refuse_unknown("no-such-meeting-here")
-    finding = unfit_at(tx, "tabling", meeting, command.act.person) or _check_item(tx, meeting.at_item(item.id), item)
+    finding = unfit_at(tx, "tabling", meeting, command.act.person) or check_not_kept_out(tx, item, command.act.person)
+    finding = finding or _check_item(tx, meeting.at_item(item.id), item)
     if (finding := finding or check_list_is_known(tx, meeting, item)) is not None:
         return refuse_at(tx, "decision", finding, meeting)
     if command.same_matter.get(item.matter) == DIFFERENT and separate_item(tx, meeting, item):
@@ -518,9 +519,10 @@ def _check_not_ruled_out(tx: Transaction, roll: MeetingRoll, item: AgendaItem, d
     ruled_out = roll.ruled_out_people.union(
         interest.declared_by for interest in list_item_interests(tx, item) if interest.recuses
     )
+    covered = (check_not_kept_out(tx, part, tx.act.person) for part in find_scope(tx, item).parts)
     if tx.act.person not in ruled_out:
-        return None
-    others = {meeting.presider or "", *tx.officers(meeting.body.id, SECRETARIAT)} - ruled_out - {""}
+        return next(filter(None, covered), None)
+    others = {meeting.presider or "", *list_secretaries(tx, meeting.body.id, item)} - ruled_out - {""}
     if any(check_may_put(tx, meeting, draft, person) is None for person in others):
         return not_met(meeting.terms, "recorder-ruled-out", "conflicts")
     return None
@@ -548,7 +550,8 @@ def _put(
     tx: Transaction, house: MeetingFacts, item: AgendaItem, draft: Draft, *, agreed: bool, form: PutDecision
 ) -> DecisionPut:
     now = tx.now()
-    frozen = replace(draft, holders=house.holders, matter=item.matter, was_asked=True)
+    kept_from = " ".join({person for part in find_scope(tx, item).parts for person in list_kept_from(tx, part)})
+    frozen = replace(draft, holders=house.holders, matter=item.matter, was_asked=True, kept_from=kept_from or None)
     after = _choose_earlier(tx, form)
     among = list_attempts(tx, item.matter, find_reopened(tx, item.body, after)) if frozen.was_asked else None
     attempt = attempt_now(tx, house, item, draft.decision_class, among)

@@ -15,7 +15,7 @@ from bot.services.alternates.lodged_votes import build_instruction, can_instruct
 from bot.services.alternates.mandate_answers import presume_accepted
 from bot.services.alternates.mandate_periods import Span
 from bot.services.alternates.mandates import cannot_carry, end, offer_mandate, record_choice
-from bot.services.alternates.messages import list_cut_short, update_own_message
+from bot.services.alternates.messages import update_own_message
 from bot.services.checks.fields import FieldErrors, entry_error, read_day
 from bot.services.checks.permissions import not_met
 from bot.services.decisions.objections import Deny, deny
@@ -143,9 +143,8 @@ def lodge_own_votes(
         if answer != current.own.get(item, "") or item in current.recorded or item in outdated:
             store_instruction(tx, meeting, build_instruction(tx, meeting, mandate, item, answer))
     stored = load_instructions(tx, mandate, meeting.meeting.id)
-    # A proxy that would cut a longer one short still waits for its holder, so that the member can be warned first.
     is_instructed = bool(stored.answers) or (stored.has_votes and can_instruct(tx, meeting))
-    if is_instructed and mandate.state is OfferState.OFFERED and not list_cut_short(tx, mandate):
+    if is_instructed and mandate.state is OfferState.OFFERED:
         stored = replace(stored, mandate=presume_accepted(tx, meeting.body, mandate))
     elif stored.has_votes != current.has_votes:
         update_own_message(tx, meeting.body, mandate)

@@ -31,6 +31,7 @@ from bot.services.decisions.outdated_notices import NOTICE, list_current_notices
 from bot.services.decisions.ratification import ask_to_record, hold_answer, needs_confirming, record_answer
 from bot.services.matters.headings import label_items
 from bot.services.matters.interests import list_interests, list_ruled_out
+from bot.services.matters.kept_out import list_secretaries
 from bot.services.meetings.attendance import note
 from bot.services.meetings.chairing import check_chair_is_free
 from bot.services.meetings.write_up_attendance import check_list_is_known
@@ -583,7 +584,10 @@ def _check_not_ruled_out(
     if command.act.person not in ruled_out:
         return None
     officers = (held.in_post.get(seat) for seat in held.terms.may_preside)
-    others = {*filter(None, (roll.meeting.presider, *officers)), *tx.officers(decision.body, SECRETARIAT)} - ruled_out
+    others = {
+        *filter(None, (roll.meeting.presider, *officers)),
+        *list_secretaries(tx, decision.body, decision),
+    } - ruled_out
     commands = (replace(command, act=replace(command.act, person=person)) for person in sorted(others))
     if any(_check_may_record(tx, facts, meeting, other, tx.now()) is None for other in commands):
         return not_met(held.terms, "recorder-ruled-out", "conflicts")

@@ -17,6 +17,7 @@ from bot.services.agenda.items import (
     find_imposed_state,
     is_automatic,
     is_held_ratification,
+    lies_ahead,
     note_outcome,
     pass_on_deferral,
 )
@@ -36,19 +37,22 @@ from bot.services.decisions.reminders import tell_missed
 from bot.services.decisions.signature import bring_vetoes_forward
 from bot.services.matters.headings import NOT_REACHED, find_followed_heading, label_items, list_headings, list_parts
 from bot.services.matters.interests import list_interests
+from bot.services.matters.kept_out import NO_OUTCOME, list_secretaries
 from bot.services.meetings.attendance import note
 from bot.services.meetings.quorum import find_lost_quorum
 from bot.services.meetings.write_up_attendance import restore_list
+from bot.services.participants.acting_chair import list_acting_chairs
 from bot.services.participants.attendance import load_attendance_list
 from bot.services.participants.confidentiality import is_item_hidden, item_told
-from bot.services.participants.cover import find_away_since_start
+from bot.services.participants.cover import find_away, find_away_since_start
 from bot.services.participants.decision_roles import SECRETARIAT
-from bot.services.participants.meeting_facts import MeetingFacts, before_its_time
+from bot.services.participants.meeting_facts import MeetingFacts, MeetingQuery, before_its_time, is_in_progress
 from bot.services.participants.meeting_roles import (
     actors_at,
     first_met,
     load_meeting,
     lock_item,
+    members,
     open_at,
     out_of_phase,
     unfit_at,
@@ -81,6 +85,8 @@ _STATE_AFTER = AFTER_A_VOTE | {Result.INQUORATE: ItemState.DEFERRED}
 LACKS_AUTHORITY = "lacks-authority"
 """The name of the form's field."""
 
+HIDDEN_ITEM_REQUEST = "hidden-item-request"
+
 OUTCOMES = (ItemState.DONE, ItemState.DEFERRED, ItemState.REFERRED)
 
 LOG_LIMIT = 1500
@@ -90,7 +96,7 @@ LOG_LIMIT = 1500
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WriteUpAnswers:
     dealt_with: str = ""
-    """The fingerprint of the untouched items, if they were dealt with. Empty if they were not reached."""
+    """The fingerprint of the untouched items that were dealt with: all, or those passed. Empty if none was reached."""
     in_agenda_order: bool = False
     """The meeting followed its agenda, although the items were entered in another order."""
     is_item_by_item: bool = False
@@ -105,8 +111,12 @@ class Unfinished:
     """What was entered under them shows that they were dealt with."""
     untouched: tuple[str, ...] = ()
     """Ordinary items with nothing entered. One question covers them all."""
+    passed: tuple[str, ...] = ()
+    """Those of them that come before the last open business that was entered, as if time ran out after that."""
     formal: tuple[str, ...] = ()
     """These are never presumed to have been dealt with. A heading is left out if one of its parts was reached."""
+    kept_out: tuple[str, ...] = ()
+    """The formal items that the person who is closing can't read, for any reason, and so can't answer for."""
 
 
 def fingerprint(items: Iterable[str]) -> str:
@@ -118,15 +128,18 @@ def sort_unfinished(tx: Transaction, meeting: MeetingFacts, person: str) -> Unfi
     ident = meeting.meeting.id
     with_actions = {action.item for action in tx.actions(meeting.body.id) if action.meeting == ident}
     from_below = {sent.item for sent in tx.sent_here(meeting.body.id)}
+    hidden = _find_hidden(tx, ident, person)
     entered, untouched, formal = [], [], []
     for item in unsettled(tx.items(ident)):
         if find_deciding_motion(tx, item) is not None:
             continue  # It stays open, so that it comes back if that motion does not stand.
+        has_entry = bool(item.note) or item.id in with_actions
+        is_written_up = has_entry and not _is_being_taken(tx, meeting, item)
         if led_to(tx, item) is not None or item.first_settled_at is not None:
             entered.append(item.id)
-        elif item.id in from_below or not _is_ordinary(tx, item) or is_item_hidden(tx, item.id, person):
+        elif item.id in from_below or not _is_ordinary(tx, item) or (item.id in hidden and not is_written_up):
             formal.append(item.id)
-        elif item.note or item.id in with_actions or item.standing == StandingItem.WELCOME:
+        elif has_entry or item.standing == StandingItem.WELCOME:
             entered.append(item.id)
         else:
             untouched.append(item.id)
@@ -135,7 +148,24 @@ def sort_unfinished(tx: Transaction, meeting: MeetingFacts, person: str) -> Unfi
         entered=(*entered, *(item for item in untouched if item in reached)),
         untouched=tuple(item for item in untouched if item not in reached),
         formal=tuple(item for item in formal if item not in reached),
+        kept_out=_select_kept_out(tx.items(ident), set(formal) - reached, hidden),
     )
+
+
+def _find_hidden(tx: Transaction, meeting: str, person: str) -> set[str]:
+    """Return the IDs of the items that a person can't read, and so can't record. The reason makes no difference."""
+    items = (item for item in tx.items(meeting) if item.confidential is not None or item.motion_covers is not None)
+    return {item.id for item in items if is_item_hidden(tx, item.id, person)}
+
+
+def _is_being_taken(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> bool:
+    return item.id == meeting.sitting.item and is_in_progress(meeting.meeting, meeting.sitting, tx.now())
+
+
+def _select_kept_out(items: Sequence[AgendaItem], ids: Collection[str], hidden: set[str]) -> tuple[str, ...]:
+    """Leave out a part that needs no outcome of its own, because it follows a heading that is hidden too."""
+    followed = {item.id: find_followed_heading(item, items) for item in items if item.id in hidden and item.id in ids}
+    return tuple(item for item, heading in followed.items() if heading is None or heading.id not in hidden)
 
 
 def sort_for_closing(
@@ -144,11 +174,13 @@ def sort_for_closing(
     """Leave out the items whose outcome is settled separately.
 
     Those are the `parts` that follow their heading and, going item by item, the current item and any with a motion.
+    No one is asked about a current item that they can't read, so that is sorted with the rest.
     An untouched part with no number may be only a note, so it is asked about only if its list was being taken.
     """
     separate = set(parts)
     if is_item_by_item:
-        separate.add(meeting.sitting.item)
+        if not is_item_hidden(tx, meeting.sitting.item, tx.act.person):
+            separate.add(meeting.sitting.item)
         separate.update(item.id for item in unsettled(tx.items(meeting.meeting.id)) if list_motions(tx, item))
     unfinished = sort_unfinished(tx, meeting, tx.act.person)
     items = tx.items(meeting.meeting.id)
@@ -156,10 +188,15 @@ def sort_for_closing(
     current = meeting.sitting.item if is_item_by_item else ""
     asked = unnumbered & _list_rest_of_lists(tx, items, {current, *unfinished.entered})
     separate = (separate | unnumbered) - asked
+    untouched = [item for item in items if item.id in unfinished.untouched and item.id not in separate]
+    taken = (item for item in items if item.id in unfinished.entered or (is_listed(item) and not lies_ahead(item)))
+    last = max((item.place for item in taken if item.confidential is None), default=0)
     return Unfinished(
         entered=tuple(item for item in unfinished.entered if item not in separate),
-        untouched=tuple(item for item in unfinished.untouched if item not in separate),
+        untouched=tuple(item.id for item in untouched),
+        passed=tuple(item.id for item in untouched if item.place < last),
         formal=tuple(item for item in unfinished.formal if item not in separate),
+        kept_out=unfinished.kept_out,
     )
 
 
@@ -229,8 +266,13 @@ def has_list_changed(
     tx: Transaction, meeting: MeetingFacts, answers: WriteUpAnswers, parts: Collection[str] = ()
 ) -> bool:
     """Return whether the untouched items are no longer those that were said to have been dealt with."""
-    untouched = sort_for_closing(tx, meeting, parts, is_item_by_item=answers.is_item_by_item).untouched
-    return answers.dealt_with not in ("", fingerprint(untouched))
+    unfinished = sort_for_closing(tx, meeting, parts, is_item_by_item=answers.is_item_by_item)
+    return bool(answers.dealt_with) and _find_dealt_with(unfinished, answers) is None
+
+
+def _find_dealt_with(unfinished: Unfinished, answers: WriteUpAnswers) -> tuple[str, ...] | None:
+    lists = (unfinished.untouched, unfinished.passed)
+    return next((items for items in lists if fingerprint(items) == answers.dealt_with), None)
 
 
 def finish_write_up(
@@ -238,7 +280,7 @@ def finish_write_up(
 ) -> MeetingFacts:
     """Complete the items that were dealt with, other than `parts`. The rest stay open, and so were not reached."""
     unfinished = sort_for_closing(tx, meeting, parts, is_item_by_item=answers.is_item_by_item)
-    dealt_with = {*unfinished.entered, *(unfinished.untouched if answers.dealt_with else ())}
+    dealt_with = {*unfinished.entered, *(_find_dealt_with(unfinished, answers) or ())}
     items = tx.items(meeting.meeting.id)
     for item in (item for item in items if item.id in dealt_with):
         if (result := led_to(tx, item)) is not None:
@@ -377,6 +419,7 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
     if item is None or meeting is None:
         return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "item", meeting, command.act.person) or not_yet(tx, meeting)
+    finding = finding or _check_readable(tx, item)
     if finding is None and item.state not in (ItemState.ACCEPTED, *OUTCOMES):
         finding = not_met(meeting.terms, "item-settled", "meeting", title=item_told(tx, item, tx.act.person).title)
     if finding is not None:
@@ -415,6 +458,11 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
     )
 
 
+def _check_readable(tx: Transaction, item: AgendaItem) -> Finding | None:
+    is_hidden = is_item_hidden(tx, item.id, tx.act.person)
+    return Finding(code="item-hidden", met=False, reading="state") if is_hidden else None
+
+
 def find_next_item(tx: Transaction, item: AgendaItem) -> str:
     """Like `find_following`, but pass over the parts that a motion under their heading has dealt with."""
     return find_following([other for other in tx.items(item.meeting) if find_deciding_motion(tx, other) is None], item)
@@ -444,7 +492,7 @@ def take_item(tx: Transaction, command: TakeItem) -> ItemTaken | Refusal:
     if item is None or meeting is None:
         return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "item", meeting, command.act.person) or _check_no_open_vote(tx, meeting)
-    is_reopened = command.reopen and _can_go_back(tx, item)
+    is_reopened = command.reopen and _can_go_back(tx, item) and not is_item_hidden(tx, item.id, command.act.person)
     if finding is None and item.state is not ItemState.ACCEPTED and not is_reopened:
         finding = not_met(meeting.terms, "item-settled", "meeting", title=item_told(tx, item, tx.act.person).title)
     if finding is not None:
@@ -508,6 +556,8 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     finding = _check_closer(tx, meeting, command) or out_of_phase(meeting, Phase.DURING) or not_yet(tx, meeting)
     if finding is not None:
         return refuse_at(tx, "meeting-closing", finding, meeting)
+    if (refusal := _ask_writers(tx, meeting)) is not None:
+        return refusal
     has_current = command.write_up is not None and command.write_up.is_item_by_item
     parts = list_closing_parts(tx, meeting, with_current=has_current) if command.parts else ()
     have_parts_changed = command.parts not in ("", LEAVE_PARTS, fingerprint(parts))
@@ -524,9 +574,10 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     meeting = record_times(tx, meeting, command.times)
     if command.write_up is not None:
         meeting = finish_write_up(tx, meeting, command.write_up, parts)
-    _complete_items(tx, meeting, taken=command.taken)
+    _complete_items(tx, meeting, taken=command.taken and meeting.sitting.item not in _list_kept_out(tx, meeting))
     if command.parts == fingerprint(parts):
         finish_untouched(tx, meeting, _select_under_finished(tx, meeting, parts))
+    _mark_unrecorded(tx, meeting)
     meeting = return_seats(tx, meeting, "")
     now = tx.now()
     _record_absentees(tx, meeting, now)
@@ -552,6 +603,74 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     tell_missed(tx, meeting.body, now, after=meeting.meeting.id, votes=False)
     _announce_closure(tx, meeting, command.act.person)
     return MeetingClosed(meeting=meeting.meeting.id)
+
+
+def choose_writer(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, *, skip: Collection[str] = ()) -> str:
+    """Return who is to write up an item that is hidden from someone, or "" if no one who can read it may do so."""
+    act = "minutes-noting" if meeting.sitting.state is SittingState.CLOSED else "item"
+
+    def can_write(person: str) -> bool:
+        is_allowed = person not in skip and unfit_at(tx, act, meeting, person) is None
+        return is_allowed and not is_item_hidden(tx, item.id, person)
+
+    chairs = (*filter(None, (meeting.presider,)), *list_acting_chairs(tx, meeting.body, may=can_write))
+    people = (*list_secretaries(tx, meeting.body.id, item), *chairs, *members(meeting))
+    return next(filter(can_write, people), "")
+
+
+def find_absent_writers(tx: Transaction, meeting: MeetingFacts) -> set[str]:
+    """Return who is away now, or sent apologies. A secretary who is not a member can only do the latter."""
+    apologies = load_attendance_list(tx, meeting.meeting.id, meeting.holders).apologies
+    return {*find_away(tx, meeting.body.id), *apologies.values()}
+
+
+def _list_kept_out(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
+    """Return the IDs of the items that the acting user can't answer for. Most meetings have none to sort."""
+    person = tx.act.person
+    return sort_unfinished(tx, meeting, person).kept_out if _find_hidden(tx, meeting.meeting.id, person) else ()
+
+
+def _list_awaited_writers(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
+    """Return who must write up items before the acting user can close. No one who is absent is waited for."""
+    if not (kept_out := _list_kept_out(tx, meeting)):
+        return ()
+    away = find_absent_writers(tx, meeting)
+    writers = (
+        choose_writer(tx, meeting, item, skip=away) for item in tx.items(meeting.meeting.id) if item.id in kept_out
+    )
+    return tuple(dict.fromkeys(filter(None, writers)))
+
+
+def _ask_writers(tx: Transaction, meeting: MeetingFacts) -> Refusal | None:
+    """Refuse to close a meeting that waits for a write-up, and ask for that."""
+    if not (writers := _list_awaited_writers(tx, meeting)):
+        return None
+    for person in writers:
+        tell_at(tx, HIDDEN_ITEM_REQUEST, meeting, person, by=tx.act.person)
+    finding = Finding(code="write-up-awaited", met=False, facts={"people": writers}, reading="state")
+    return refuse_at(tx, "meeting-closing", finding, meeting)
+
+
+def is_write_up_awaited(tx: Transaction, query: MeetingQuery) -> bool:
+    """Return whether someone who runs a meeting could close it now, but for an item that they can't read."""
+    meeting = load_meeting(tx, query.meeting, lock=False)
+    if meeting is None or unfit_at(tx, "item", meeting, query.act.person) or not_yet(tx, meeting):
+        return False
+    return bool(_list_awaited_writers(tx, meeting))
+
+
+def ask_for_write_up(tx: Transaction, command: MeetingQuery) -> Refusal | None:
+    """Give the answer that closing would, before the user fills in its form. None means that they can go on."""
+    meeting = load_meeting(tx, command.meeting)
+    return _ask_writers(tx, meeting) if meeting is not None and is_write_up_awaited(tx, command) else None
+
+
+def _mark_unrecorded(tx: Transaction, meeting: MeetingFacts) -> None:
+    """Mark the open items that the closer can't answer for, so that they are not minuted as not reached."""
+    kept_out = _list_kept_out(tx, meeting)
+    for item in tx.items(meeting.meeting.id):
+        if (item.id in kept_out) != (item.progress == NO_OUTCOME):
+            tx.update_item(item.id, progress=NO_OUTCOME if item.id in kept_out else "")
 
 
 def _check_closer(tx: Transaction, meeting: MeetingFacts, command: CloseMeeting) -> Finding | None:
@@ -630,9 +749,17 @@ def _defer_unfinished(tx: Transaction, meeting: MeetingFacts, now: datetime) -> 
     name_next_meeting(tx, meeting.body.id)
 
 
-def list_moving(tx: Transaction, meeting: str) -> frozenset[str]:
-    """Return their IDs. An item that was deferred until a date is left out, because it may skip the next meeting."""
-    return frozenset(item.id for item in tx.items(meeting) if not item.deferred_until and _will_move(tx, item))
+def list_moving(tx: Transaction, meeting: str, undecided: Collection[str] = ()) -> frozenset[str]:
+    """Return their IDs. An item that was deferred until a date is left out, because it may skip the next meeting.
+
+    So is a part that follows a heading which closing will finish, or whose outcome is still `undecided`.
+    """
+    items = tx.items(meeting)
+    moving = {item.id: item for item in items if not item.deferred_until and _will_move(tx, item)}
+    finished = {item.id for item in unsettled(items) if item.id not in moving and decided_under(tx, item)}
+    headings = {item.id: find_followed_heading(item, items) for item in moving.values() if not list_motions(tx, item)}
+    following = {part for part, heading in headings.items() if heading and heading.id in {*finished, *undecided}}
+    return frozenset(moving.keys() - following)
 
 
 def _will_move(tx: Transaction, item: AgendaItem) -> bool:

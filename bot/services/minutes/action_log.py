@@ -6,11 +6,11 @@ from zoneinfo import ZoneInfo
 from bot.services.checks.visibility import Shown
 from bot.services.minutes.actions import can_arise, can_keep, has_moved_on, list_arising, number_actions
 from bot.services.participants.body_roles import body_asked
-from bot.services.participants.confidentiality import is_item_hidden
+from bot.services.participants.confidentiality import is_item_hidden, is_own_action
 from bot.services.participants.meeting_facts import ItemQuery, MeetingFacts, find_current_meeting
 from bot.services.participants.meeting_roles import load_meeting, unfit_at
 from bot.services.participants.viewers import can_see_in_body
-from storage.facts import Act, ActionPoint, Body, Meeting, SittingState
+from storage.facts import Act, ActionPoint, AgendaItem, Body, Meeting, SittingState
 from storage.transaction import Transaction
 
 PAGE_SIZE = 20
@@ -38,6 +38,8 @@ class ActionLine:
     mine: bool
     is_confidential: bool = False
     number: str = ""
+    item: AgendaItem | None = None
+    """Its item, if the reader may read that."""
     can_keep: bool = False
     """The reader may change, close and remove it."""
     is_arising: bool = False
@@ -118,7 +120,7 @@ def _list_lines(tx: Transaction, bodies: tuple[Body, ...], person: str) -> list[
                 is_confidential=is_item_hidden(tx, action.item, ""),
             )
             for action in actions
-            if action.owner == person or (can_read and not is_item_hidden(tx, action.item, person))
+            if is_own_action(tx, action, person) or (can_read and not is_item_hidden(tx, action.item, person))
         )
     return lines
 
@@ -149,6 +151,7 @@ def _add_details(
         replace(
             line,
             number=numbers.get(line.action.id, ""),
+            item=None if is_item_hidden(tx, line.action.item, reader) else tx.item(line.action.item),
             can_keep=(meeting := meetings[line.action.meeting]) is not None
             and can_keep(tx, meeting, line.action, reader),
             is_arising=sitting is not None and can_arise(tx, line.action, sitting),

@@ -15,7 +15,9 @@ from bot.services.checks.fields import FieldErrors, check_words, clean_text, wro
 from bot.services.checks.permissions import PERMISSIONS, not_met
 from bot.services.minutes.corrections import list_as_accepted
 from bot.services.minutes.stored import StoreCopies
-from bot.services.participants.confidentiality import is_item_hidden
+from bot.services.participants.body_roles import members
+from bot.services.participants.confidentiality import is_barred_from_item, is_item_hidden, is_own_action
+from bot.services.participants.decision_roles import SECRETARIAT
 from bot.services.participants.meeting_facts import MeetingFacts, MeetingQuery
 from bot.services.participants.meeting_roles import absent_partners, load_meeting, partner_of, roles_at, unfit_at
 from bot.services.shared_writes.meeting_messages import retell_at
@@ -61,9 +63,24 @@ def _list_numbered(tx: Transaction, body: str) -> tuple[ActionPoint, ...]:
 
 
 def is_owner(tx: Transaction, action: str, person: str) -> bool:
-    """Return whether an action is still this person's. Its owner may read it, whatever else they may not."""
+    """Return whether an action is still this person's. Its owner may read it, unless barred from its item."""
     found = tx.get(ActionPoint, action) if action else None
-    return found is not None and found.removed_at is None and bool(person) and found.owner == person
+    return found is not None and found.removed_at is None and is_own_action(tx, found, person)
+
+
+def find_stand_in(tx: Transaction, action: ActionPoint) -> str:
+    """Return who has an action whose owner is barred from its item: the first officer or member who may read it.
+
+    It is empty for any other action.
+    """
+    if not action.owner or not is_barred_from_item(tx, action.item, action.owner):
+        return ""
+    if (body := tx.body(action.body)) is None:
+        return ""
+    holders = tx.holders(body.id)
+    chairs = (holders.get(seat) for seat in tx.terms(body.terms).may_preside)
+    people = filter(None, (*chairs, *tx.officers(body.id, SECRETARIAT), *members(tx, body)))
+    return next((person for person in people if not is_item_hidden(tx, action.item, person)), "")
 
 
 def find_confidential(tx: Transaction, actions: Iterable[ActionPoint]) -> frozenset[str]:
@@ -462,7 +479,9 @@ def finish_action(tx: Transaction, command: FinishAction) -> ActionFinished | Re
     if isinstance(loaded, Refusal):
         return loaded
     action, meeting = loaded
-    if action.owner != command.act.person and not can_keep(tx, meeting, action, command.act.person):
+    person = command.act.person
+    has_task = is_own_action(tx, action, person) or (bool(person) and find_stand_in(tx, action) == person)
+    if not has_task and not can_keep(tx, meeting, action, person):
         return refuse_at(tx, "action-done", not_met(meeting.terms, "not-your-action", "meeting"), meeting)
     if action.done_at is not None:
         return refuse_at(tx, "action-done", not_met(meeting.terms, "action-done", "meeting"), meeting)
@@ -478,7 +497,7 @@ def reopen_action(
     if isinstance(loaded, Refusal):
         return loaded
     action, meeting = loaded
-    is_own_slip = action.owner == command.act.person and not action.done_meeting
+    is_own_slip = is_own_action(tx, action, command.act.person) and not action.done_meeting
     if not is_own_slip and (finding := _check_keeper(tx, meeting, action, command.act.person)) is not None:
         return refuse_at(tx, "action", finding, meeting)
     changes = [] if action.done_at is None else [(action, _reopen(tx, action))]
@@ -558,7 +577,9 @@ def _fill_in(
         "words": check_words(action.words, name="text", limit=WORDS_LIMIT),
         "due": None if action.due == before.due else _check_due(tx, meeting, action.due),
     }
-    if action.owner != before.owner or (before.position and action.words != before.words):
+    if action.owner != before.owner and is_barred_from_item(tx, action.item, action.owner):
+        errors["owner"] = Finding(code="action-owner-barred", met=False, reading="entry")
+    elif action.owner != before.owner or (before.position and action.words != before.words):
         position = _find_position(tx, meeting, action, keeps=form.keeps)
         if isinstance(position, Finding):
             errors["owner"] = position
@@ -618,7 +639,8 @@ def _reopen(tx: Transaction, action: ActionPoint, meeting: str | None = None) ->
 
 def _tell_owner(tx: Transaction, meeting: MeetingFacts, action: ActionPoint) -> bool:
     """Ask an action's owner to do it, even if it was theirs before. Return whether there is anyone else to tell."""
-    if action.owner in ("", EVERYONE, tx.act.person) or action.done_at is not None:
+    is_for_another = action.owner not in (EVERYONE, tx.act.person) and is_own_action(tx, action, action.owner)
+    if not is_for_another or action.done_at is not None:
         _update_message(tx, meeting, action)
         return False
     retire_request(tx, _GIVEN, action.id, action.owner)

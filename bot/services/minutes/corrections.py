@@ -9,13 +9,15 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.titles import elsewhere_of
+from bot.services.agenda.confidentiality import is_any_hidden
 from bot.services.agenda.notes import check_notes, is_joined, merge_notes, store_note
 from bot.services.checks.fields import FieldErrors, check_words, clean_text
 from bot.services.checks.permissions import not_met
 from bot.services.checks.visibility import Shown, can_see
 from bot.services.meetings.rescheduling import amend_venue, check_minuted_venue
 from bot.services.minutes.minutes import approved_already, name_draft, refresh_approval_requests
-from bot.services.minutes.stored import StoreCopies, find_stored
+from bot.services.minutes.stored import StoreCopies, find_stored, list_in_doubt
+from bot.services.participants.acting_chair import list_acting_chairs
 from bot.services.participants.confidentiality import is_item_hidden
 from bot.services.participants.decision_roles import SECRETARIAT
 from bot.services.participants.meeting_facts import MeetingFacts
@@ -24,7 +26,7 @@ from bot.services.shared_writes.files import ORIGINAL, Tongue, Wanted, send_file
 from bot.services.shared_writes.meeting_messages import retell_at, tell_at
 from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
 from bot.services.shared_writes.sittings import NO_TIMES, EnteredTimes, amend_times, check_times
-from storage.facts import Act, Correction, MinutesState, SittingState
+from storage.facts import Act, Correction, ItemKind, MinutesState, SittingState
 from storage.facts.issued import Issued
 from storage.facts.record_corrections import CorrectionState, InterestChange, RecordCorrection
 from storage.message_keys import make_key
@@ -74,6 +76,8 @@ class Correct:
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Corrected:
     meeting: str
+    officer: str = ""
+    """Who it went to, if not the secretaries."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -196,7 +200,7 @@ def amended(
 
 
 def correct(tx: Transaction, command: Correct) -> Corrected | Refusal | FieldErrors:
-    """Request a correction to the draft minutes. It goes to the secretariat and is listed below the minutes."""
+    """Request a correction to the draft minutes. It goes to an officer, and is listed below the minutes."""
     meeting = load_meeting(tx, command.meeting)
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
@@ -207,10 +211,14 @@ def correct(tx: Transaction, command: Correct) -> Corrected | Refusal | FieldErr
     if (error := check_words(words, name="text", limit=WORDS_LIMIT)) is not None:
         return FieldErrors(errors={"words": error})
 
+    if not (responders := _list_responders(tx, meeting)):
+        return refuse_at(tx, "correction", Finding(code="correction-no-reader", met=False, reading="state"), meeting)
+
     request_id = _record_request(tx, meeting, words)
-    for person in _list_responders(tx, meeting):
+    for person in responders:
         tell_at(tx, "minutes-correction", meeting, person, request_id, correction=request_id)
-    return Corrected(meeting=meeting.meeting.id)
+    is_for_secretary = responders[0] in tx.officers(meeting.body.id, SECRETARIAT)
+    return Corrected(meeting=meeting.meeting.id, officer="" if is_for_secretary else responders[0])
 
 
 def answer_correction(
@@ -223,9 +231,7 @@ def answer_correction(
     if meeting is None or request is None or request.answers:
         return refuse_unknown("no-such-offer")
     finding = unfit_at(tx, "minutes-noting", meeting, command.act.person) or approved_already(meeting)
-    if finding is None and any(entry.answers == request.id for entry in corrections.values()):
-        finding = not_met(meeting.terms, "correction-answered", "meeting")
-    if finding is not None:
+    if (finding := finding or _check_answerable(tx, meeting, request, corrections.values())) is not None:
         return refuse_at(tx, "minutes-noting", finding, meeting)
     words = clean_text(command.words, lines=True)
     notes, elsewhere, has_joined = _merge_with_saved(tx, command)
@@ -254,6 +260,15 @@ def answer_correction(
     return CorrectionAnswered(
         meeting=meeting.meeting.id, taken=command.taken, has_joined_notes=has_joined and command.taken
     )
+
+
+def _check_answerable(
+    tx: Transaction, meeting: MeetingFacts, request: Correction, others: Iterable[Correction]
+) -> Finding | None:
+    if not _can_read_all(tx, meeting, tx.act.person):
+        return not_met(meeting.terms, "item-hidden", "meeting")
+    is_answered = any(entry.answers == request.id for entry in others)
+    return not_met(meeting.terms, "correction-answered", "meeting") if is_answered else None
 
 
 def _is_changed_since(tx: Transaction, meeting: MeetingFacts, request: Correction) -> bool:
@@ -333,8 +348,23 @@ def _keep(
 
 
 def _list_responders(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
-    """Return who answers requests for corrections: the secretariat or, if there is none, the first member."""
-    return tx.officers(meeting.body.id, SECRETARIAT) or tuple(members(meeting)[:1])
+    """Return who answers requests for corrections: the secretaries, or else the first officer.
+
+    A request may quote any item, so only someone who can read all of Part II is shown it.
+    """
+
+    def can_answer(person: str) -> bool:
+        return unfit_at(tx, "minutes-noting", meeting, person) is None and _can_read_all(tx, meeting, person)
+
+    secretaries = tuple(filter(can_answer, tx.officers(meeting.body.id, SECRETARIAT)))
+    acting = secretaries or list_acting_chairs(tx, meeting.body, may=can_answer)
+    return acting or tuple(filter(can_answer, members(meeting)))[:1]
+
+
+def _can_read_all(tx: Transaction, meeting: MeetingFacts, person: str) -> bool:
+    ident = meeting.meeting.id
+    decisions = [item.decision for item in tx.items(ident) if item.decision and item.kind is not ItemKind.MINUTES]
+    return not is_any_hidden(tx, (ident, *decisions, *(row.decision for row in tx.tabled_at(ident))), person)
 
 
 def send_redraft(
@@ -363,11 +393,12 @@ def send_redraft(
     told = changed | ({"corrections": names} if (names := " ".join(applied)) else {})
     told |= {"file": "same"} if is_same_file else {}
     original = (ORIGINAL,) if uploaded else ()
+    note = () if upload and not list_in_doubt(tx, house.meeting.id) else ("pdf",)
     for person, issued in files.items():
         if is_same_file:
             tell_at(tx, REDRAFTED, house, person, answer, **told)
             continue
-        forms = (*original, *(dict.fromkeys(file.form for file in issued if file.form != ORIGINAL) or ("pdf",)))
+        forms = (*original, *(dict.fromkeys(file.form for file in issued if file.form != ORIGINAL) or note))
         tongue = _choose_languages(tx, person, {file.language for file in issued})
         wanted = Wanted(document="minutes", about=house.meeting.id, forms=forms, tongue=tongue, changed=changed)
         send_file(tx, house.body.id, person, wanted, once=answer)

@@ -21,6 +21,7 @@ from bot.services.participants.contacts import told_alone
 from bot.services.participants.decision_roles import SECRETARIAT
 from bot.services.participants.meeting_facts import MeetingFacts, before_its_time
 from bot.services.participants.meeting_roles import (
+    list_direct_attendees,
     load_meeting,
     map_meeting_deputies,
     members,
@@ -28,6 +29,7 @@ from bot.services.participants.meeting_roles import (
     unfit_at,
     without_unconfirmed_nominee,
 )
+from bot.services.results.disputes import is_disputed
 from bot.services.results.doubts import list_unconfirmed_seats
 from bot.services.results.meeting_records import find_entry, is_waiting, list_draft_updates, list_entries
 from bot.services.results.outcomes import awaits_second_person, ended
@@ -293,6 +295,9 @@ def _check_can_approve(tx: Transaction, approving: MeetingFacts, meeting: Meetin
         return Finding(code="approval-unconfirmed", met=False, reading="state")
     if tx.record_corrections(meeting.meeting.id, CorrectionState.WAITING):
         return not_met(meeting.terms, "corrections-waiting", "minutes")
+    for motion in filter(None, (tx.decision(tabled.decision) for tabled in tx.tabled_at(meeting.meeting.id))):
+        if motion.later_departures and is_disputed(tx, motion):
+            return not_met(meeting.terms, "minutes-departure", "minutes", ref=motion.ref)
     items = (item for item in tx.items(approving.meeting.id) if item.kind is ItemKind.MINUTES)
     item = next((item for item in items if item.decision == meeting.meeting.id and not is_withdrawn(item)), None)
     return (
@@ -370,8 +375,9 @@ def _is_dated_by(tx: Transaction, sitting: Sitting, approving: Meeting) -> bool:
 
 
 def _list_recipients(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
-    """Return who is sent the draft, including any deputy who was only recorded at the meeting."""
-    return tuple(dict.fromkeys((*list_members_and_deputies(tx, meeting), *map_meeting_deputies(tx, meeting))))
+    """Return who is sent the draft: members, standing attendees, and any deputy who was at the meeting."""
+    deputies, attendees = map_meeting_deputies(tx, meeting), list_direct_attendees(tx, meeting)
+    return tuple(dict.fromkeys((*list_members_and_deputies(tx, meeting), *deputies, *attendees)))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

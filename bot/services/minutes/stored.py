@@ -13,11 +13,23 @@ from typing import Any
 from bot.documents.model import Run
 from bot.documents.model.kept import packed, unpacked
 from bot.documents.model.paper import Paper, Runs, list_runs, map_runs, substitute, substitute_across
+from bot.rules.facts.findings import Waiting
 from bot.rules.parsing.note_places import remove_places
 from bot.rules.parsing.text import blank_layout
 from bot.services.checks.visibility import Readers
-from bot.services.results.meeting_records import DraftUpdate, MinutesFile, find_stored_data, parse_file, parse_updates
-from storage.facts import Sitting
+from bot.services.participants.attendance import latest
+from bot.services.results.disputes import is_disputed
+from bot.services.results.meeting_records import (
+    DraftUpdate,
+    MinutesFile,
+    find_stored_data,
+    is_waiting,
+    list_entries,
+    parse_file,
+    parse_updates,
+)
+from bot.services.results.outcomes import ended
+from storage.facts import Decision, Sitting
 from storage.facts.acts import MINUTES_STORED
 from storage.proof.matching import MIN_FRAGMENT, Phrase
 from storage.transaction import Transaction
@@ -186,6 +198,8 @@ class Erasure:
     interests: bool = False
     full_names: tuple[str, ...] = ()
     """The person's present and former names that nobody else has. They are erased like `words`."""
+    hidden: frozenset[str] = frozenset()
+    """The IDs of the items and decisions that its user may not read. An edition that has any is not searched."""
 
 
 def erase_from_paper(paper: Paper, erasure: Erasure) -> Paper:
@@ -223,7 +237,7 @@ def find_in_minutes(tx: Transaction, body: str, erasure: Erasure) -> set[str]:
     return {
         stored.meeting
         for stored in list_stored(tx, body)
-        for commitment in _list_hashes(stored)
+        for commitment in _list_hashes(stored, erasure.hidden)
         if (copy := load_copy(tx, commitment)) is not None and _erase_from_copy(copy, erasure) is not None
     }
 
@@ -239,7 +253,7 @@ def erase_from_minutes(tx: Transaction, body: str, erasure: Erasure) -> int:
     versions = list_stored(tx, body)
     latest = {stored.meeting: stored for stored in versions}
     erased: dict[str, Copy] = {}
-    for commitment in {commitment for stored in versions for commitment in _list_hashes(stored)}:
+    for commitment in {commitment for stored in versions for commitment in _list_hashes(stored, erasure.hidden)}:
         copy = load_copy(tx, commitment)
         if copy is not None and (changed := _erase_from_copy(copy, erasure)) is not None:
             erased[commitment] = replace(changed, erased_at=(*copy.erased_at, tx.now().isoformat()))
@@ -258,8 +272,9 @@ def erase_from_minutes(tx: Transaction, body: str, erasure: Erasure) -> int:
     return len(affected)
 
 
-def _list_hashes(stored: StoredMinutes) -> set[str]:
-    return {commitment for edition in stored.editions for commitment in edition.hashes.values()}
+def _list_hashes(stored: StoredMinutes, hidden: frozenset[str] = frozenset()) -> set[str]:
+    editions = (edition for edition in stored.editions if hidden.isdisjoint((*edition.items, *edition.decisions)))
+    return {commitment for edition in editions for commitment in edition.hashes.values()}
 
 
 def _erase_from_copy(copy: Copy, erasure: Erasure) -> Copy | None:
@@ -279,3 +294,19 @@ def _erase_from_nature(nature: Nature, erasure: Erasure) -> Nature:
     for pattern in _list_patterns(erasure):
         runs = substitute(runs, re.compile(pattern), lambda _: erasure.instead)
     return replace(nature, words="".join(run.words for run in runs))
+
+
+def list_in_doubt(tx: Transaction, meeting: str) -> tuple[str, ...]:
+    """Return the IDs of a meeting's decisions, deputies, nominees and other entries that are in doubt."""
+    held = tx.meeting(meeting)
+    entries = (entry.id for entry in (list_entries(tx, held) if held else ()) if is_waiting(tx, entry))
+    names = (*(row.decision for row in tx.tabled_at(meeting)), *(row.decision for row in tx.items(meeting)))
+    decisions = filter(None, map(tx.decision, dict.fromkeys(filter(None, names))))
+    requests = latest(tx.sendings(meeting)).values()
+    deputies = (request.id for request in requests if request.sent is None)
+    return (*entries, *deputies, *(decision.id for decision in decisions if _is_in_doubt(tx, decision)))
+
+
+def _is_in_doubt(tx: Transaction, decision: Decision) -> bool:
+    outcome = ended(tx, decision)
+    return outcome is not None and (Waiting.CONFIRMATION in outcome.waiting_for or is_disputed(tx, decision))

@@ -144,7 +144,10 @@ def body_asked(tx: Transaction, body: str, channel: str) -> Body | None:
 
 
 def those_presiding(tx: Transaction, body: Body) -> tuple[str, ...]:
-    """Return who gets messages for the Chair: the Chair, or else the Vice-Chair, or else the secretaries."""
+    """Return who holds the Chair's office, even while away. If it is vacant, the next officer or the secretaries do.
+
+    To choose who is told something, use `list_acting_chairs`.
+    """
     terms, holders = tx.terms(body.terms), tx.holders(body.id)
     for seat in rank_offices(tx, body.id, terms):
         if (person := holders.get(seat)) is not None:

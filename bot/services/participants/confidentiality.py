@@ -1,20 +1,24 @@
 """Check who may read a confidential decision or agenda item. Everyone else gets a redacted copy."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
+from typing import Any
 
+from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Ruling
 from bot.services.checks.permissions import Role
 from bot.services.checks.visibility import Shown, can_see, redact
 from bot.services.matters.interests import MatterInterest, list_interests
+from bot.services.matters.kept_out import is_kept_out
 from bot.services.participants.contacts import find_unconfirmed, is_unconfirmed_on
 from bot.services.participants.decision_roles import SECRETARIAT, seats_of
 from bot.services.participants.meeting_roles import list_covered_on_decision, list_covered_on_item
 from bot.services.participants.seats import signs_for
 from bot.services.participants.viewers import get_viewer_roles
-from storage.facts import AgendaItem, Conflict, Decision, DecisionState, ItemConflict
+from storage.facts import ActionPoint, AgendaItem, Conflict, Decision, DecisionState, ItemConflict
 from storage.facts.between import SentUp
 from storage.facts.matters import Marked
+from storage.facts.proposals import PART_TWO, PUBLIC
 from storage.message_keys import make_key
 from storage.transaction import Transaction
 
@@ -72,9 +76,39 @@ def is_item_hidden(tx: Transaction, item_id: str, person: str) -> bool:
         return False
     if not can_read_item(tx, item, person):
         return True
+    return any(not can_read_decision(tx, motion, person) for motion in _list_covering_motions(tx, item))
+
+
+def _list_covering_motions(tx: Transaction, item: AgendaItem) -> list[Decision]:
     tabled = () if item.motion_covers is None else tx.tabled_at(item.meeting)
-    motions = filter(None, (tx.decision(row.decision) for row in tabled if row.item == item.id))
-    return any(not can_read_decision(tx, motion, person) for motion in motions)
+    return list(filter(None, (tx.decision(row.decision) for row in tabled if row.item == item.id)))
+
+
+def is_barred_from_item(tx: Transaction, item_id: str, person: str) -> bool:
+    """Return whether a confidential item is kept from a person or they are ruled out of it, unlike a mere outsider."""
+    item = tx.item(item_id) if item_id else None
+    if item is None or not is_item_hidden(tx, item_id, person):
+        return False
+    if is_kept_out(tx, item, person) or is_excluded_from_item(tx, item, person):
+        return True
+    return any(_is_barred_from_decision(tx, motion, person) for motion in _list_covering_motions(tx, item))
+
+
+def is_barred_from_matter(tx: Transaction, matter: str, person: str) -> bool:
+    """Return whether a person is kept out or ruled out of a confidential item or decision in this matter."""
+    hidden = (decision for decision in tx.matter_decisions(matter) if not can_read_decision(tx, decision, person))
+    if any(_is_barred_from_decision(tx, decision, person) for decision in hidden):
+        return True
+    return any(is_barred_from_item(tx, item.id, person) for item in tx.matter_items(matter))
+
+
+def _is_barred_from_decision(tx: Transaction, decision: Decision, person: str) -> bool:
+    return is_kept_out(tx, decision, person) or _is_excluded(tx, decision.matter, tx.conflicts(decision.id), person)
+
+
+def is_own_action(tx: Transaction, action: ActionPoint, person: str) -> bool:
+    """Return whether a person may read and close an action as its owner. An empty `person` is the public."""
+    return bool(person) and action.owner == person and not is_barred_from_item(tx, action.item, person)
 
 
 def list_cited_refs(sent: SentUp) -> list[str]:
@@ -106,12 +140,40 @@ def can_read_shared_paper(tx: Transaction, items: Iterable[AgendaItem], person: 
 def privy(tx: Transaction, body: str, person: str) -> frozenset[Role]:
     """Return the person's roles in the body if they give access to all its confidential matters, or else an empty set.
 
-    A deputy reads only the business that they cover, and a signatory only what they are asked to sign.
+    A deputy reads only the business that they cover, and a signatory only what they are asked to sign. A ruling or
+    `list_kept_from` may still keep this person out of one matter.
     """
     roles = get_viewer_roles(tx, body, person) - {Role.OFFICER, Role.ALTERNATE}
     if (body, SECRETARIAT) in tx.offices_of(person):
         roles |= {Role.SECRETARIAT}
     return roles if can_see(Shown.CONFIDENTIAL, roles) else frozenset()
+
+
+def list_kept_from(tx: Transaction, business: AgendaItem | Decision) -> set[str]:
+    """Return who was chosen not to read the business while it is confidential, on any occasion of its matter.
+
+    That takes away what an office or having brought it gives. It takes nothing from a member or a deputy.
+    """
+    return tx.kept_from(business.body).get(business.matter, set())
+
+
+def is_form_kept_from(tx: Transaction, body: str, form: Mapping[str, Any] | None, person: str) -> bool:
+    """Return whether confidential business that waits to start is kept from someone, or may continue what is."""
+    if not form or person in tx.holders(body).values():
+        return False
+    if not form.get("confidential") and form.get(PART_TWO, "") in ("", PUBLIC):
+        return False
+    chosen = form.get("kept_from") or ()
+    earlier = tx.decision(form["after"]) if form.get("after") else None
+    matters, kept = (form.get("matter"), earlier and earlier.matter, *form.get("same_matter", ())), tx.kept_from(body)
+    # A draft meeting gives a line's key before each person.
+    people = [answer.rpartition(":")[2] for answer in chosen.split(",")] if isinstance(chosen, str) else chosen
+    return person in people or any(person in kept.get(str(matter), ()) for matter in matters)
+
+
+def can_read_form(tx: Transaction, body: str, form: Mapping[str, Any] | None, person: str) -> bool:
+    """Return whether a person's own role lets them read confidential business that waits to start."""
+    return bool(person and privy(tx, body, person)) and not is_form_kept_from(tx, body, form, person)
 
 
 def was_asked_to_sign(tx: Transaction, decision: Decision, person: str) -> bool:
@@ -126,9 +188,9 @@ def _is_trusted_with_decision(tx: Transaction, decision: Decision, person: str) 
         return False
     if decision.state is DecisionState.OPEN and seats_of(tx, decision, person):
         return True
-    if privy(tx, decision.body, person) or was_asked_to_sign(tx, decision, person):
-        return True
-    if person == decision.opened_by and _has_own_role(tx, decision.body, person):
+    roles = privy(tx, decision.body, person)
+    is_trusted = roles or was_asked_to_sign(tx, decision, person) or _is_author(tx, decision, person)
+    if Role.HOLDER in roles or (is_trusted and person not in list_kept_from(tx, decision)):
         return True
     if is_unconfirmed_on(tx, decision, person):
         return False
@@ -138,7 +200,8 @@ def _is_trusted_with_decision(tx: Transaction, decision: Decision, person: str) 
 def _is_trusted_with_item(tx: Transaction, item: AgendaItem, person: str) -> bool:
     if is_excluded_from_item(tx, item, person):
         return False
-    if privy(tx, item.body, person) or (person == item.proposed_by and _has_own_role(tx, item.body, person)):
+    roles = privy(tx, item.body, person)
+    if Role.HOLDER in roles or ((roles or _is_author(tx, item, person)) and person not in list_kept_from(tx, item)):
         return True
     return _can_deputy_read(tx, item.matter, _list_covered_on_item(tx, item, person))
 
@@ -149,8 +212,10 @@ def _list_covered_on_item(tx: Transaction, item: AgendaItem, person: str) -> set
     return list_covered_on_item(tx, item, person)
 
 
-def _has_own_role(tx: Transaction, body: str, person: str) -> bool:
-    return bool(get_viewer_roles(tx, body, person) - {Role.ALTERNATE})
+def _is_author(tx: Transaction, business: AgendaItem | Decision, person: str) -> bool:
+    """Return whether the person brought the business, and still has a role of their own."""
+    author = business.proposed_by if isinstance(business, AgendaItem) else business.opened_by
+    return person == author and bool(get_viewer_roles(tx, business.body, person) - {Role.ALTERNATE})
 
 
 def _can_deputy_read(tx: Transaction, matter: str, members: set[str]) -> bool:
@@ -175,3 +240,14 @@ def _is_excluded(tx: Transaction, matter: str, entries: Iterable[Conflict | Item
     if matter in tx.matters_declared_by(person):  # A register asks this once, however many decisions it lists.
         interests += list_interests(tx, matter)
     return any(interest.declared_by == person and interest.ruling in AWAY for interest in interests)
+
+
+def check_not_kept_out(tx: Transaction, business: AgendaItem | Decision, person: str) -> Finding | None:
+    """Refuse what someone who runs a meeting would record about business that is kept from them."""
+    if not is_kept_out(tx, business, person):
+        return None
+    if isinstance(business, AgendaItem):
+        can_read = can_read_item(tx, business, person)
+    else:
+        can_read = can_read_decision(tx, business, person)
+    return None if can_read else Finding(code="item-hidden", met=False, reading="state")

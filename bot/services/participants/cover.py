@@ -86,6 +86,22 @@ def list_meeting_cover(
     ]
 
 
+def drop_wider_proxies(cover: Iterable[Mandate]) -> list[Mandate]:
+    """Return the cover for one meeting or moment, keeping only the narrowest of each member's accepted proxies.
+
+    One for a meeting is narrower than any period. Of two that are equally long, the later applies.
+    """
+
+    def measure(proxy: Mandate) -> timedelta:
+        return proxy.ends_at - proxy.begins_at if proxy.begins_at and proxy.ends_at else timedelta()
+
+    cover = list(cover)
+    proxies = [m for m in cover if m.kind is MandateKind.PROXY and m.state is OfferState.ACCEPTED]
+    widest_first = sorted(proxies, key=lambda proxy: (-measure(proxy), proxy.given_at))
+    narrowest = {(proxy.seat, proxy.given_by): proxy for proxy in widest_first}
+    return [m for m in cover if m not in proxies or m is narrowest[m.seat, m.given_by]]
+
+
 def list_item_cover(tx: Transaction, body: str, meeting: str) -> list[Mandate]:
     """Return the deputies who are called for single items of a meeting."""
     deputies = list_accepted_cover(tx, body, MandateKind.ALTERNATE)

@@ -12,6 +12,7 @@ from bot.rules.facts.record import THIRD_EDITION, Capacity, Channel
 from bot.rules.terms.offices import map_second_seats, rank_seats
 from bot.rules.terms.parts import Terms
 from bot.services.checks.permissions import Role, not_met
+from bot.services.matters import kept_out
 from bot.services.participants.attendance import only_attends, unsent
 from bot.services.participants.attendance_history import begun_for
 from bot.services.participants.contacts import is_unconfirmed_on
@@ -51,7 +52,7 @@ from storage.transaction import Transaction
 
 THERE = frozenset({PresenceState.PRESENT, PresenceState.ACTING})
 
-SECRETARIAT = "secretariat"
+SECRETARIAT = kept_out.SECRETARIAT
 ROLE_SECRETARIAT = "role:secretariat"
 ROLE_SIGNATORY = "role:signatory"
 ROLE_NOBODY = "role:none"
@@ -529,7 +530,10 @@ def check_alternate_confirmed(
 
 
 def offices(tx: Transaction, decision: Decision, terms: Terms, person: str) -> frozenset[Role]:
-    """Return the offices that a person holds in the committee now, plus `Role.OPENER` for an opener in post."""
+    """Return the offices that a person holds in the committee now, plus `Role.OPENER` for an opener in post.
+
+    Someone whom the decision is kept from has none.
+    """
     holders = seated_under(tx, decision.body, terms)
     has_role = {
         Role.CHAIR: terms.chair is not None and holders.get(terms.chair) == person,
@@ -538,7 +542,9 @@ def offices(tx: Transaction, decision: Decision, terms: Terms, person: str) -> f
         Role.SIGNATORY: person in signing_under(tx, decision.body, terms),
         Role.OPENER: decision.opened_by == person and _is_opener_in_post(tx, decision, holders),
     }
-    return frozenset(role for role, holds in has_role.items() if holds)
+    roles = frozenset(role for role, holds in has_role.items() if holds)
+    is_officer = Role.CHAIR in roles or Role.VICE_CHAIR in roles
+    return frozenset() if roles and not is_officer and kept_out.is_kept_out(tx, decision, person) else roles
 
 
 def _is_opener_in_post(tx: Transaction, decision: Decision, holders: Mapping[str, str | None]) -> bool:

@@ -21,6 +21,7 @@ from bot.services.matters.interests import (
     list_entries,
     list_interests,
 )
+from bot.services.matters.kept_out import list_secretaries
 from bot.services.participants.attendance import load_attendance_list, unsent
 from bot.services.participants.body_roles import rank_offices
 from bot.services.participants.confidentiality import can_read_decision
@@ -94,7 +95,7 @@ class Occasion:
             terms=terms,
             holders=holders,
             officers=_sort_officers(tx, decision.body, terms, officers),
-            secretaries=tuple(tx.officers(decision.body, SECRETARIAT)),
+            secretaries=list_secretaries(tx, decision.body, decision),
             present=None if room is None else frozenset(room.there.values()),
             chair=chair,
             deputies=deputies,
@@ -121,7 +122,7 @@ class Occasion:
             officers=_sort_officers(
                 tx, body, meeting.terms, map_officers(meeting.terms, meeting.in_post, meeting.elected)
             ),
-            secretaries=tuple(tx.officers(body, SECRETARIAT)),
+            secretaries=list_secretaries(tx, body, listed),
             present=None if meeting.sitting.began_at is None else frozenset(meeting.there.values()),
             chair=None if meeting.presider is None else (meeting.chair_seat, meeting.presider),
             deputies=tuple(dict.fromkeys((*deputies, *today))),
@@ -313,7 +314,7 @@ def list_vote_rulers(tx: Transaction, decision: Decision, conflict: Conflict) ->
 
 
 def list_vote_chairs(tx: Transaction, decision: Decision) -> tuple[str, ...]:
-    """Return who is prompted about a vote between meetings: the first in order, and the first who is not away."""
+    """Return who may send a reminder of a vote between meetings: the first in order, and the first who is not away."""
     occasion = Occasion.for_vote(tx, decision, tx.terms_on(decision), None)
     return _pick_available(tx, occasion, [ruler.person for ruler in _list_eligible(occasion) if ruler.person])
 

@@ -11,7 +11,7 @@ from functools import cached_property
 
 from bot.rules.facts.record import Choice
 from bot.services.matters.headings import Scope, find_motion_scope, list_parts
-from bot.services.participants.cover import lasts, list_meeting_cover
+from bot.services.participants.cover import drop_wider_proxies, lasts, list_meeting_cover
 from storage.facts import AgendaItem, ItemKind, ItemState, LodgedProxy, Mandate, MandateKind, Meeting, OfferState
 from storage.facts.acting import ASSUMED, FREE, NO_VOTE, ProxyInstruction
 from storage.transaction import Transaction
@@ -368,9 +368,10 @@ def add_unheld(
 
 def _map_proxies(tx: Transaction, meeting: Meeting) -> dict[str, Mandate]:
     """Return each member's proxy for a meeting: their latest request for it, or else the one that is in force."""
-    cover = list_meeting_cover(tx, meeting, MandateKind.PROXY, with_requests=True)
+    cover = drop_wider_proxies(list_meeting_cover(tx, meeting, MandateKind.PROXY, with_requests=True))
     proxies = add_unheld(tx, cover, meeting, tx.holders(meeting.body))
-    return {mandate.given_by: mandate for mandate in sorted(proxies, key=lambda mandate: mandate.given_at)}
+    proxies.sort(key=lambda mandate: (mandate.meeting is not None, mandate.given_at))
+    return {mandate.given_by: mandate for mandate in proxies}
 
 
 def find_instructions(tx: Transaction, meeting: Meeting, member: str) -> Instructions | None:

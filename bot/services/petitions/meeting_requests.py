@@ -16,7 +16,7 @@ from bot.services.checks.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, c
 from bot.services.checks.permissions import check_role, not_met
 from bot.services.decisions.proposals import ProposalDeclined, check_can_withdraw, store_answer
 from bot.services.participants.body_roles import bodies_for, body_asked, roles_in, those_presiding
-from bot.services.participants.confidentiality import privy
+from bot.services.participants.confidentiality import is_barred_from_matter, privy
 from bot.services.participants.cover import is_in_force
 from bot.services.participants.decision_roles import SECRETARIAT
 from bot.services.participants.meeting_roles import add_deputies, days_off, list_officers_cover
@@ -26,7 +26,7 @@ from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
 from bot.services.votes.petitions import asking, back, begin_petition, enough, show, told_of, vacant_in
 from storage.facts import Act, Body, Meeting
 from storage.facts.petitions import Petition, Wanted
-from storage.facts.proposals import BY_MEETING, Proposal
+from storage.facts.proposals import BY_MEETING, MATCHED, Proposal
 from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 from storage.transaction import Transaction
@@ -305,7 +305,20 @@ def _find_kind(tx: Transaction, body: Body, request: Proposal | None) -> str:
 
 
 def find_request(tx: Transaction, query: RequestQuery) -> Proposal | Finding:
-    """Return a request that this person can answer now, or why they cannot."""
+    """Return a request that this person can read and grant now, or why they cannot."""
+    request = find_request_to_decline(tx, query)
+    if isinstance(request, Proposal) and is_draft_hidden(tx, request.get_answer(MATCHED).split(), query.act.person):
+        return Finding(code="draft-hidden", met=False, reading="state")
+    return request
+
+
+def is_draft_hidden(tx: Transaction, matched: Iterable[str], person: str) -> bool:
+    """Return whether a person must not read a drafted agenda that has lines for these matters."""
+    return any(is_barred_from_matter(tx, matter, person) for matter in matched)
+
+
+def find_request_to_decline(tx: Transaction, query: RequestQuery) -> Proposal | Finding:
+    """Return a request that this person can answer now, or why they cannot. They may be unable to read its agenda."""
     request = tx.get(Proposal, query.proposal)
     body = tx.body(request.body) if request else None
     if request is None or body is None or request.route != BY_MEETING:
@@ -321,7 +334,7 @@ def decline_request(tx: Transaction, command: DeclineRequest) -> ProposalDecline
     stored = tx.get(Proposal, command.proposal)
     if stored is None or (body := tx.lock_body(stored.body)) is None:
         return refuse_unknown("no-such-offer")
-    request = find_request(tx, RequestQuery(act=command.act, proposal=command.proposal))
+    request = find_request_to_decline(tx, RequestQuery(act=command.act, proposal=command.proposal))
     if isinstance(request, Finding):
         return refuse_in(tx, "meeting", request, body=body.id)
     reason = clean_text(command.reason, lines=True)

@@ -24,8 +24,9 @@ from bot.services.ledger.spending import (
     undo_corrections,
     was_carried,
 )
+from bot.services.ledger.stopped_spending import list_stopped_spending
 from bot.services.participants.batch_reads import read_decisions
-from bot.services.participants.confidentiality import can_read_item
+from bot.services.participants.confidentiality import can_read_decision, can_read_item
 from bot.services.participants.meeting_facts import date_decision, list_held, read_dates
 from bot.services.participants.meeting_roles import load_meeting
 from bot.services.registers.registers import DecisionLine, build_lines, decision_lines, reveals_confidential
@@ -80,6 +81,8 @@ class MeetingReturn:
     """The spending in its log when that was confirmed, as far as the reader may know it. None if it never was."""
     withheld: frozenset[str] = frozenset()
     """The decisions that were carried at that moment, and that the reader may not read."""
+    stopped: tuple[Decision, ...] = ()
+    """The other decisions that are in its own log, because money was spent under them before they stopped."""
 
 
 class _Business(NamedTuple):
@@ -100,9 +103,21 @@ def list_returns(tx: Transaction, asked: Asked) -> list[MeetingReturn]:
     tx.together("decisions", ids)
     read_decisions(tx, [*filter(None, map(tx.decision, ids)), *hidden], (meeting.id for meeting in held))
     return [
-        _build_return(tx, meeting, sittings[meeting.id], dealt_with, hidden)
+        replace(
+            _build_return(tx, meeting, sittings[meeting.id], dealt_with, hidden),
+            stopped=_list_stopped(tx, asked, meeting, sittings[meeting.id], dealt_with),
+        )
         for meeting, dealt_with in zip(held, business, strict=True)
     ]
+
+
+def _list_stopped(
+    tx: Transaction, asked: Asked, meeting: Meeting, sitting: Sitting, business: _Business
+) -> tuple[Decision, ...]:
+    if sitting.financial_log is None:
+        return ()
+    stopped = (row.decision for row in list_stopped_spending(tx, meeting) if row.decision.id not in business.reported)
+    return tuple(decision for decision in stopped if can_read_decision(tx, decision, asked.reader))
 
 
 def _find_business(tx: Transaction, meeting: Meeting, sitting: Sitting) -> _Business:
@@ -252,6 +267,8 @@ class MeetingLog:
     """The references of the spending that it dealt with, but that is in the figures of an earlier meeting."""
     awaited: tuple[str, ...] = ()
     """The references of the spending that is in none of its figures, because a second person has yet to confirm it."""
+    stopped: tuple[str, ...] = ()
+    """The references of the stopped spending whose money was reported to it or, if it has no day, to any meeting."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -441,6 +458,7 @@ def _summarise_meetings(
         ]
         log = _add_up(asked.day(meeting.held_at), lines, len((hidden & meeting.reported | meeting.withheld) - listed))
         log = replace(log, listed_earlier=tuple(decided[name].decision.ref for name in then if name in listed))
+        log = replace(log, stopped=tuple(decision.ref for decision in meeting.stopped))
         if meeting.confirmed is None:
             uncounted = (decided.get(name) for name in meeting.decisions if name not in now and name not in listed)
             log = replace(log, awaited=tuple(line.decision.ref for line in uncounted if line and _is_awaited(tx, line)))
@@ -459,7 +477,9 @@ def _summarise_meetings(
         if name in unlisted and (commitment.pence or not commitment.replaced)  # No meeting need hear of it now.
     ]
     if rest or hidden & unlisted:
-        yield _add_up(None, rest, len(hidden & unlisted))
+        heard = {decision.id for meeting in returns for decision in meeting.stopped}
+        stopped = tuple(entry.line.decision.ref for entry in rest if entry.line.decision.id in heard)
+        yield replace(_add_up(None, rest, len(hidden & unlisted)), stopped=stopped)
 
 
 def _is_awaited(tx: Transaction, line: DecisionLine) -> bool:
@@ -518,6 +538,19 @@ def _read_note(tx: Transaction, asked: Asked, sitting: Sitting) -> str:
     items = tx.items(sitting.meeting)
     open_ = asked.within and all(can_read_item(tx, item, asked.reader) for item in items)
     return sitting.financial_log if open_ else ""
+
+
+def has_confidential_entries(tx: Transaction, asked: Asked) -> bool:
+    """Return whether the reader's log has more than Part I does, in any year.
+
+    Part I counts each confidential decision that was carried, so as not to show which of them had a cost.
+    """
+    body, reader = asked.body.id, asked.reader
+    readable = (row for row in tx.confidential_decisions(body) if can_read_decision(tx, row, reader))
+    if any(was_carried(tx, decision, None) for decision in readable):
+        return True
+    meetings = dict.fromkeys(item.meeting for item in tx.confidential_items(body))
+    return any(_read_note(tx, asked, sitting) for sitting in filter(None, map(tx.sitting, meetings)))
 
 
 def _find_confirmers(tx: Transaction, asked: Asked) -> dict[str, str]:

@@ -182,6 +182,15 @@ def reveals_confidential(lines: Iterable[DecisionLine]) -> bool:
     return any(line.decision.confidential is not None and not line.withheld for line in lines)
 
 
+def can_read_any_confidential(tx: Transaction, body: str, reader: str) -> bool:
+    """Return whether a reader's decision log has more than Part I does."""
+    decisions = (
+        *tx.decisions(body=body, state=DecisionState.OPEN, limit=MAX_DECISIONS),
+        *tx.confidential_decisions(body),
+    )
+    return any(row.confidential is not None and can_read_decision(tx, row, reader) for row in decisions)
+
+
 def earlier_lines(tx: Transaction, asked: Asked) -> tuple[EarlierDecision, ...]:
     """List the imported decisions in the requested period. Readers outside the body get none."""
     return tuple(
@@ -430,7 +439,7 @@ class PartLine:
     by_meeting: tuple[tuple[date, Came | None], ...] = ()
     """Each meeting's day and how the seat was filled. None for a meeting at which they did not hold it."""
     has_left: bool = False
-    """They held the seat at one of these meetings, but no longer do."""
+    """They held the seat at one of these meetings or votes, but no longer do."""
 
     @property
     def meetings(self) -> int:
@@ -449,7 +458,7 @@ def part_lines(tx: Transaction, asked: Asked, decided: tuple[DecisionLine, ...])
         for seat in asked.terms.seats
         if (who := holders.get(seat.id)) and (everybody or (asked.within and who == asked.reader))
     }
-    if not shown:
+    if not (shown or everybody):
         return None
     meetings = [meeting for meeting in list_held(tx, asked.body.id) if asked.holds(meeting.held_at)]
     tx.together("meetings", [meeting.id for meeting in meetings])
@@ -475,9 +484,9 @@ def part_lines(tx: Transaction, asked: Asked, decided: tuple[DecisionLine, ...])
             has_left=holders.get(seat) != person,
         )
 
-    former = [place for _, members in noted for place in members] if everybody else []
+    former = [*(place for _, members in noted for place in members), *sorted(votes)] if everybody else []
     places = ((last_seats.get(person, seat), person) for seat, person in (*shown.items(), *former))
-    return tuple(build_line(seat, person) for seat, person in dict.fromkeys(places))
+    return tuple(build_line(seat, person) for seat, person in dict.fromkeys(places)) or None
 
 
 def _find_last_seats(tx: Transaction, body: str) -> dict[str, str]:

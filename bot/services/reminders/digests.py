@@ -27,7 +27,7 @@ from bot.services.reminders.repeated_requests import asked_since
 from bot.services.results.denials import ratified_since
 from bot.services.results.facts import DecisionFacts
 from bot.services.results.rules_input import load_facts
-from bot.services.results.voters import unused_proxies
+from bot.services.results.voters import list_uncast_proxies
 from storage.facts import Act, ActionPoint, Body, DecisionState, MinutesState, OfferState, SittingState
 from storage.facts.around_meetings import NothingDeclared
 from storage.facts.digests import Reminder, Shown, Standing, ToldLine
@@ -147,7 +147,7 @@ _UNANSWERED: Mapping[str, Callable[[DecisionFacts, str], bool]] = {
     "rule-on-conflict": lambda facts, ident: any(c.id == ident and c.ruling is None for c in facts.conflicts),
     "answer-nomination": lambda facts, ident: any(n.id == ident and _is_unanswered(n.state) for n in facts.nominations),
     "answer-proxy": lambda facts, ident: any(p.id == ident and _is_unanswered(p.state) for p in facts.proxies),
-    "vote-proxy": lambda facts, ident: any(p.id == ident for p in unused_proxies(facts)),
+    "vote-proxy": lambda facts, ident: any(p.id == ident for p in list_uncast_proxies(facts)),
 }
 """For each duty that ends when its decision closes, a check for whether it was left undone."""
 

@@ -38,6 +38,7 @@ from bot.services.reminders.calendars import has_outdated_invitations
 from bot.services.reminders.digests import told_changes
 from bot.services.reminders.meeting_reminders import COVER_WAIT, mornings_before, plan_warnings
 from bot.services.reminders.reminders import owed_now, reminders_coming
+from bot.services.reminders.waiting_tasks import list_unreported
 from bot.services.results.checkpoints import check_daily, next_check
 from bot.services.results.periods import compute_last_call, compute_wait_end
 from bot.services.results.ratification_meetings import compute_follow_up_time
@@ -118,6 +119,8 @@ class Look:
     """Votes whose warnings about the quorum may need sending or updating."""
     invitations: bool = False
     """Cancel or renew emailed calendar invitations."""
+    waiting: bool = False
+    """Tell the secretaries of tasks that wait for an absent Chair."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -155,6 +158,7 @@ def find_due_work(tx: Transaction, query: LookAt) -> Look | None:
         publication=bool(list_unnotified(tx, body)),
         quorums=tuple(decision.id for decision in open_decisions if needs_quorum_check(tx, decision)),
         invitations=has_outdated_invitations(tx, body.id),
+        waiting=any(list_unreported(tx, body, duties)),
         early=early,
         remind=tuple(
             decision.id

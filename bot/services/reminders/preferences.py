@@ -106,14 +106,14 @@ def _is_member_in_slack(tx: Transaction, body: str, profile: Person | None) -> b
 def _repeats_channel(tx: Transaction, query: WayQuery) -> bool:
     """Return whether a message gives a member the result of a vote, and has nothing for them that the channel lacks.
 
-    It has more if the vote is confidential, they started it, or a vote of theirs was not counted. One with a longer
-    key has a reason of its own, such as a channel that can't be reached.
+    It has more if they started it, or a vote of theirs was not counted. One with a longer key has a reason of its own,
+    such as a channel that can't be reached.
     """
     person = query.act.person
     decision = tx.decision(query.decision) if query.key == make_key("result-notice", query.decision, person) else None
     if decision is None or decision.channel is not Channel.REMOTE or decision.outcome is None:
         return False
-    if decision.confidential is not None or decision.opened_by == person:
+    if decision.opened_by == person:
         return False
     seats = set(tx.elector_seats(decision.id, person))
     if refused := decision.outcome.refused:

@@ -25,11 +25,12 @@ from bot.rules.facts.findings import Waiting
 from bot.rules.terms.interests import Confirms
 from bot.rules.terms.parts import Terms
 from bot.services.decisions.reminders import DISCUSSION, OPENED, choose_send_time
-from bot.services.duties.duty import Duty, has_list_of, line_of, list_overdue_recipients
+from bot.services.duties.duty import Duty, has_list_of, line_of
 from bot.services.duties.lists import TaskQuery, find_task
 from bot.services.duties.meeting_duties import HELD
 from bot.services.duties.snapshot import has_merged_reminders
 from bot.services.duties.tasks import all_missed, can_know_of, horizon, owed_by
+from bot.services.participants.acting_chair import list_acting_chairs
 from bot.services.participants.body_roles import bodies_of, those_presiding
 from bot.services.participants.contacts import clocks_of, when_awake
 from bot.services.participants.decision_roles import SECRETARIAT
@@ -283,21 +284,21 @@ def recipients(tx: Transaction, body: Body, owed: Duty, kind: RungKind) -> tuple
         case RungKind.OWNER:
             return owed.owners
         case RungKind.CHAIR:
-            officers = list_overdue_recipients(tx, body)
+            officers = list_acting_chairs(tx, body)
         case RungKind.SECRETARIAT:
-            officers = tx.officers(body.id, SECRETARIAT) or list_overdue_recipients(tx, body)
+            officers = tx.officers(body.id, SECRETARIAT) or list_acting_chairs(tx, body)
     return tuple(person for person in officers if can_know_of(tx, owed, person))
 
 
 def list_readers(tx: Transaction, body: Body, owed: Duty, kind: RungKind) -> tuple[str, ...]:
     """Return whose digests keep a task's row. Going away or coming back changes no row about one's own work."""
-    officers = () if kind is RungKind.OWNER else those_presiding(tx, body)
+    officers = (who for who in those_presiding(tx, body) if kind is not RungKind.OWNER or who in owed.helpers)
     return (*owed.owners, *recipients(tx, body, owed, kind), *(who for who in officers if can_know_of(tx, owed, who)))
 
 
 def _list_excused(tx: Transaction, body: Body) -> set[str]:
     """Return the Chair if someone else has their lists, because then no one chases them for overdue tasks."""
-    return set(those_presiding(tx, body)).difference(list_overdue_recipients(tx, body))
+    return set(those_presiding(tx, body)).difference(list_acting_chairs(tx, body))
 
 
 def digest_key(person: str, day: date) -> str:
@@ -352,7 +353,7 @@ def _list_scheduled(
     off = days_off(terms, now)
     zones = _Zones(tx, terms)
     first, last = since.date() - DAY, now.date() + AHEAD
-    officers = {*list_overdue_recipients(tx, body), *tx.officers(body.id, SECRETARIAT)}
+    officers = {*list_acting_chairs(tx, body), *tx.officers(body.id, SECRETARIAT)}
     for duty in duties:
         if duty.name == HELD:
             yield from _list_unrecorded(tx, body, duty, zones, (first, last))

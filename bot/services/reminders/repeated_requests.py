@@ -173,7 +173,7 @@ def may_repeat_request(message: OutboxMessage, brief: DecisionBrief) -> bool:
     if message.kind == "receipt":
         return bool(brief.reader.proxies_to_cast)
     if message.kind == REQUEST:
-        return bool(brief.confirming.to_confirm) and _is_live(message)
+        return bool(brief.confirming.to_confirm) and is_live(message)
     return message.kind in ("conflict-ruled", "rule-changed") and brief.reader.owes
 
 
@@ -181,10 +181,10 @@ def list_asked_elsewhere(tx: Transaction, query: LiveRequestQuery) -> tuple[str,
     """Return the IDs of the decision and of the proxies that the reader's other live requests ask about."""
     message, decision = query.message, query.brief.decision.id
     if message.kind == REQUEST:
-        others = filter(_is_live, _list_requests_to_confirm(tx, query))
+        others = filter(is_live, _list_requests_to_confirm(tx, query))
         return (decision,) if any(float(other.sent_ts) > float(message.sent_ts) for other in others) else ()
     asked = []
-    for other in filter(_is_live, tx.messages_to(message.to, message.body, decision)):
+    for other in filter(is_live, tx.messages_to(message.to, message.body, decision)):
         if has_trait(other.kind, Request.PROXY_VOTE):
             asked.append(str(other.data.get("proxy")))
         elif other.kind in (*list_kinds(Request.VOTE), "matter-told") and other.data.get("slot") != "discussion":
@@ -195,7 +195,7 @@ def list_asked_elsewhere(tx: Transaction, query: LiveRequestQuery) -> tuple[str,
 def find_proxy_request(tx: Transaction, query: RepeatQuery) -> OutboxMessage | None:
     """Return the live request for the proxy vote that a receipt confirms."""
     receipt = query.message
-    live = filter(_is_live, tx.messages_to(receipt.to, receipt.body, receipt.decision))
+    live = filter(is_live, tx.messages_to(receipt.to, receipt.body, receipt.decision))
     requests = (other for other in live if has_trait(other.kind, Request.PROXY_VOTE))
     return next((other for other in requests if other.data.get("proxy") == receipt.data.get("proxy")), None)
 
@@ -212,5 +212,5 @@ def _list_requests_to_confirm(tx: Transaction, query: LiveRequestQuery) -> list[
     return list(filter(None, map(tx.message, keys)))
 
 
-def _is_live(message: OutboxMessage) -> bool:
+def is_live(message: OutboxMessage) -> bool:
     return bool(message.sent_ts) and not message.sent_channel.startswith(EMAILED) and REPEATED not in message.data

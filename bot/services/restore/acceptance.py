@@ -7,6 +7,7 @@ again. A decision whose change can't be repeated is stopped until an officer con
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
+from itertools import islice
 from zoneinfo import ZoneInfo
 
 from bot.rules.conduct.votes import earliest_close, open_for, put_off, veto_ends, voting_begins
@@ -16,6 +17,7 @@ from bot.rules.schema.calendar import OpenFor
 from bot.rules.terms.titles import elsewhere_of
 from bot.services.agenda.confidentiality import set_confidentiality
 from bot.services.agenda.items import is_item_pending
+from bot.services.agenda.later_business import hide_decision, keep_from
 from bot.services.checks.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, copy_details
 from bot.services.checks.permissions import not_met
 from bot.services.conflicts.subjects import load_item, load_vote
@@ -31,7 +33,8 @@ from bot.services.ledger.spending import NO_BUDGET
 from bot.services.matters.headings import label_items
 from bot.services.matters.interests import list_interests
 from bot.services.participants.body_roles import in_charge
-from bot.services.participants.confidentiality import decision_told, item_told
+from bot.services.participants.confidentiality import can_read_decision, can_read_item, decision_told, item_told
+from bot.services.participants.kept_out import KeptOutChoices, check_kept_from, offer_for_new
 from bot.services.participants.meeting_facts import TOGETHER
 from bot.services.participants.meeting_roles import add_deputies, load_meeting
 from bot.services.restore.rulings import Bar, find_seat, keep_bar
@@ -73,6 +76,8 @@ NOTICE = "restore-deadline"
 CHECK_REQUEST = "restore-check"
 DOUBTED, CONFIRMED = "terminal:restore:decision-doubted", "slack:restore:decision-confirmed"
 
+MAX_VOTES_TO_HIDE = 40
+"""They share a menu with the agenda items. An older vote can be marked from its own page."""
 MOST = 200
 """How many of the latest decisions or items one question lists, which is all that a menu holds."""
 
@@ -238,6 +243,9 @@ class LossQuestions:
     to_hide: tuple[Business, ...]
     to_withdraw: tuple[Business, ...]
     to_doubt: tuple[Business, ...]
+    in_confidence: tuple[Business, ...]
+    """The confidential business that the officer may read, which may have been kept from someone."""
+    kept_out: KeptOutChoices
 
 
 def read_questions(tx: Transaction, query: AcceptLoss) -> LossQuestions | None:
@@ -260,15 +268,32 @@ def read_questions(tx: Transaction, query: AcceptLoss) -> LossQuestions | None:
             named = _name_item(tx, item, number, meeting.held_at)
             to_hide += [named] if item.confidential is None else []
             to_bar += [named] if is_item_pending(tx, item) else []
+    recent = tx.decisions(body=body.id, limit=MAX_VOTES_TO_HIDE)
+    public = [vote for vote in recent if vote.confidential is None and vote.channel is not Channel.MEETING]
     return LossQuestions(
         body=body.id,
         since=since,
         zone=tx.terms(body.terms).time_zone,
         to_bar=tuple(to_bar),
-        to_hide=tuple(to_hide),
+        to_hide=(*(_name_decision(tx, vote) for vote in public), *to_hide),
         to_withdraw=tuple(_name_decision(tx, action) for action in actions),
         to_doubt=tuple(_name_decision(tx, decision) for decision in live),
+        in_confidence=_list_in_confidence(tx, body.id),
+        kept_out=offer_for_new(tx, body.id),
     )
+
+
+def _list_in_confidence(tx: Transaction, body: str) -> tuple[Business, ...]:
+    """Return the latest, leaving room in the menu for business that is still public."""
+    votes = (vote for vote in tx.decisions(body=body, limit=MOST) if vote.channel is not Channel.MEETING)
+    readable = [vote for vote in votes if vote.confidential is not None and can_read_decision(tx, vote)]
+    items = (
+        _name_item(tx, item, "", meeting.held_at)
+        for meeting in reversed(tx.meetings(body))
+        for item in tx.items(meeting.id)
+        if item.confidential is not None and can_read_item(tx, item, tx.act.person)
+    )
+    return (*(_name_decision(tx, vote) for vote in readable[: MOST // 4]), *islice(items, MOST // 4))
 
 
 def _name_decision(tx: Transaction, decision: Decision) -> Business:
@@ -284,6 +309,22 @@ def _name_item(tx: Transaction, item: AgendaItem, number: str, held_at: datetime
 
 def name_bar_field(business: str, ruling: str) -> str:
     return f"bar.{business}.{ruling}"
+
+
+def name_kept_field(person: str) -> str:
+    return f"kept.{person}"
+
+
+def _check_kept(tx: Transaction, asked: LossQuestions, answers: LossAnswers) -> dict[str, Finding]:
+    errors = {}
+    confidential = {*answers.hidden, *(business.id for business in asked.in_confidence)}
+    for business, person in answers.kept:
+        people = [other for ident, other in answers.kept if ident == business]
+        if business not in confidential:
+            errors[name_kept_field(person)] = Finding(code="restore-kept-public", met=False, reading="entry")
+        elif finding := check_kept_from(tx, asked.body, people, "-"):
+            errors[name_kept_field(person)] = finding
+    return errors
 
 
 def check_answers(tx: Transaction, asked: LossQuestions, answers: LossAnswers) -> dict[str, Finding]:
@@ -309,7 +350,7 @@ def check_answers(tx: Transaction, asked: LossQuestions, answers: LossAnswers) -
     reason = clean_text(answers.reason, lines=True)
     if error := check_words(reason, name="reason", limit=REASON_LIMIT, required=bool(answers.hidden)):
         errors["reason"] = error
-    return errors
+    return errors | _check_kept(tx, asked, answers)
 
 
 def _changes_bar_with_interest(tx: Transaction, matter: str, person: str, ruling: Ruling) -> bool:
@@ -324,6 +365,11 @@ def apply_answers(tx: Transaction, body: str, answers: LossAnswers) -> None:
     for ident in answers.hidden:
         if (item := tx.item(ident)) and item.confidential is None and (meeting := load_meeting(tx, item.meeting)):
             set_confidentiality(tx, meeting, item, clean_text(answers.reason, lines=True))
+        elif (decision := tx.decision(ident)) is not None:
+            hide_decision(tx, decision, clean_text(answers.reason, lines=True))
+    for ident, person in answers.kept:
+        if (kept := tx.item(ident) or tx.decision(ident)) is not None:
+            keep_from(tx, kept, [person])
     with tx.without_messages():  # The members were told at the time, and no one has to rule again.
         for business, person, ruling in answers.bars:
             keep_bar(tx, Bar(person=person, ruling=ruling, ruled_by=tx.act.person, occasions=(business,)))

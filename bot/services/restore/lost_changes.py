@@ -20,7 +20,10 @@ Event = Mapping[str, Any]
 
 OTHER = "other"
 TO_REDO = {
-    "membership": ("appointment", "attendee", "handover", "officer", "seat", "decision:departures", "ballot:copied"),
+    "membership": (
+        *("appointment", "attendee", "handover", "officer", "seat"),
+        *("decision:departures", "decision:later-departures", "ballot:copied"),
+    ),
     "addresses": ("address",),
     "interests": (
         *("conflict", "item-conflict", "interest", "disclosure", "confirmation"),
@@ -38,7 +41,7 @@ TO_REDO = {
     "meetings": ("action", "agenda", "count", "guest", "hands", "meeting", "minutes", "write-up"),
     "settings": (
         *("body", "calendar-address", "channel", "channel-language", "contact", "draft", "guidance", "letterhead"),
-        *("parent", "publishing", "sub-group", "terms"),
+        *("attaching", "parent", "publishing", "sub-group", "terms"),
     ),
     OTHER: ("checkpoint", "comment", "duty", "earlier", "matter", "paper:issued", "report", "review"),
 }

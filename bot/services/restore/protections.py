@@ -10,14 +10,17 @@ from typing import Any
 
 from bot.services.agenda.automatic_items import update_agendas
 from bot.services.agenda.confidentiality import set_confidentiality
+from bot.services.agenda.later_business import hide_decision, keep_from
 from bot.services.bodies.erasure import ERASED, PAPER_ERASED, Erase, ErasePaper
 from bot.services.bodies.profiles import unlink_account
+from bot.services.bodies.publishing import change_attaching
 from bot.services.decisions.chairs_action import withdraw_action
 from bot.services.decisions.interests import request_rulings
 from bot.services.decisions.opening import take_back
 from bot.services.decisions.ratification import record_answer
 from bot.services.decisions.signature import store_signature
 from bot.services.interests.publication import CHOICES, find_publication, lapse_notices, record_disclosure
+from bot.services.participants.confidentiality import list_kept_from
 from bot.services.participants.meeting_roles import load_meeting
 from bot.services.participants.viewers import get_viewer_roles
 from bot.services.restore.rulings import Bar, keep_bar, list_lost_bars
@@ -29,12 +32,13 @@ from storage.facts.around_meetings import InvitationChange, InvitationState
 from storage.facts.disclosures import DisclosureKind
 from storage.facts.feeds import Feed
 from storage.proof.erasing import TYPED
+from storage.proof.scope import Scope
 from storage.proof.text_columns import PERSONAL, SUBJECT_COLUMNS, is_about
 from storage.snapshot import Row, Snapshot, get_key_columns
 from storage.transaction import Transaction
 
 _DERIVED_TABLES = frozenset({"outbox", "toldlines"})
-_OWNER_COLUMNS = ("body", "decision", "meeting", "interest", *SUBJECT_COLUMNS)
+_OWNER_COLUMNS = ("id", "body", "decision", "meeting", "item", "interest", *SUBJECT_COLUMNS)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -49,7 +53,11 @@ class Protections:
     withheld_interests: Mapping[str, str]
     """The body of each interest whose details are withheld."""
     private_bodies: tuple[str, ...]
+    bodies_without_attachments: tuple[str, ...]
     confidential_items: tuple[Row, ...]
+    confidential_decisions: tuple[Row, ...]
+    kept_business: tuple[Row, ...]
+    """The items and decisions that were kept from someone."""
     bars: tuple[Bar, ...]
     ended_contacts: tuple[Row, ...]
     ended_invitations: tuple[Row, ...]
@@ -70,12 +78,17 @@ def read_protections(act: Act, restored: Snapshot, replaced: Snapshot) -> Protec
     invitations = {row["invitation"]: row for row in replaced.rows("invitationchanges", team=team)}
     people = replaced.rows("people", "id", team=team, kind=PersonKind.DEACTIVATED)
     items = replaced.rows("agendaitems", "id", "confidential", "inherits_confidentiality", team=team)
+    decisions = replaced.rows("decisions", "id", "confidential", team=team)
+    bodies = replaced.rows("bodies", team=team)
     return Protections(
         act=act,
         stopped_feeds=tuple(row for row in replaced.rows("feeds", team=team) if row["ended_at"]),
         withheld_interests=_read_withheld(team, replaced),
-        private_bodies=tuple(row["id"] for row in replaced.rows("bodies", team=team) if row.get("public") is False),
+        private_bodies=tuple(row["id"] for row in bodies if row.get("public") is False),
+        bodies_without_attachments=tuple(row["id"] for row in bodies if row.get("attaches_files") is False),
         confidential_items=tuple(row for row in items if row.get("confidential")),
+        confidential_decisions=tuple(row for row in decisions if row.get("confidential")),
+        kept_business=tuple(_read_kept(team, replaced)),
         bars=tuple(list_lost_bars(team, restored, replaced)),
         ended_contacts=tuple(row for row in replaced.rows("contacts", team=team) if row["ended_at"]),
         ended_invitations=tuple(row for row in invitations.values() if row["state"] is InvitationState.TAKEN_BACK),
@@ -88,6 +101,11 @@ def read_protections(act: Act, restored: Snapshot, replaced: Snapshot) -> Protec
         ),
         installations=tuple(replaced.rows("installations", team=team)),
     )
+
+
+def _read_kept(team: str, replaced: Snapshot) -> Iterator[Row]:
+    for table in ("agendaitems", "decisions"):
+        yield from (row for row in replaced.rows(table, "id", "matter", "kept_from", team=team) if row.get("kept_from"))
 
 
 def _read_withheld(team: str, replaced: Snapshot) -> dict[str, str]:
@@ -114,7 +132,7 @@ def keep_protections(tx: Transaction, command: Protections) -> int:
         if person.kind is not PersonKind.DEACTIVATED:
             tx.put_person(replace(person, kind=PersonKind.DEACTIVATED))
     applied = [*_stop_feeds(tx, command), *_hide_from_public(tx, command), *_hide_from_outsiders(tx, command)]
-    applied += [*_end_ways_in(tx, command), *_keep_bars(tx, command)]
+    applied += [*_keep_people_out(tx, command), *_end_ways_in(tx, command), *_keep_bars(tx, command)]
     for body, kind, ident in applied:
         tx.log(body, PROTECTION_KEPT, {"kind": kind, "id": ident})
     return len(applied)
@@ -126,12 +144,13 @@ def end_sign_ins(tx: Transaction, _command: EndSignIns) -> None:
 
 
 def close_public_access(tx: Transaction, body: Body) -> set[str]:
-    """Stop a body's publishing and calendar links, because no one knows which were stopped after the backup.
+    """Stop a body's publishing, attachments and calendar links, as no one knows which were stopped after the backup.
 
     Return the people whose links have ended.
     """
     if body.public:
         _stop_publishing(tx, body)
+    change_attaching(tx, body, attaches_files=False)
     lapse_notices(tx, body.id)
     feeds = [feed for feed in tx.all(Feed) if feed.ended_at is None and _covers(tx, feed, body)]
     for feed in feeds:
@@ -167,6 +186,18 @@ def _keep_bars(tx: Transaction, command: Protections) -> list[tuple[str, str, st
     return [(subject.body, "bar", subject.matter) for _, subject in kept]
 
 
+def _keep_people_out(tx: Transaction, command: Protections) -> list[tuple[str, str, str]]:
+    """If the backup lacks the item or decision, it may have an earlier occasion of the same matter."""
+    applied = []
+    for row in command.kept_business:
+        people, stored = set(row["kept_from"].split()), tx.item(row["id"]) or tx.decision(row["id"])
+        business = stored or tx.item(row["matter"]) or tx.decision(row["matter"])
+        if business is not None and not people <= list_kept_from(tx, business):
+            keep_from(tx, business, people)
+            applied.append((business.body, "kept-from", business.id))
+    return applied
+
+
 def _stop_feeds(tx: Transaction, command: Protections) -> list[tuple[str, str, str]]:
     applied = []
     for feed in command.stopped_feeds:
@@ -186,6 +217,9 @@ def _hide_from_public(tx: Transaction, command: Protections) -> list[tuple[str, 
         if public.public and public.id in command.private_bodies:
             _stop_publishing(tx, public)
             applied.append((public.id, "publishing", public.id))
+        if public.attaches_files and public.id in command.bodies_without_attachments:
+            change_attaching(tx, public, attaches_files=False)
+            applied.append((public.id, "attaching", public.id))
     return applied
 
 
@@ -200,6 +234,10 @@ def _hide_from_outsiders(tx: Transaction, command: Protections) -> list[tuple[st
         if (item.confidential is None or lacks_own) and (facts := load_meeting(tx, item.meeting)) is not None:
             set_confidentiality(tx, facts, item, row["confidential"])
             applied.append((item.body, "item", item.id))
+    for row in command.confidential_decisions:
+        if (decision := tx.decision(row["id"])) is not None and decision.confidential is None:
+            hide_decision(tx, decision, row["confidential"])
+            applied.append((decision.body, "decision", decision.id))
     for row in command.ended_contacts:
         if any(contact.id == row["id"] for contact in tx.contacts(row["body"])):
             tx.update(Contact, row["id"], ended_at=row["ended_at"])
@@ -215,6 +253,17 @@ def _hide_from_outsiders(tx: Transaction, command: Protections) -> list[tuple[st
 # Work out what was erased after a backup, so that it can be erased again.
 # The log never holds the erased words. They are found by comparing each text in the backup with the same text in the
 # replaced database, where a marker such as "[Erased on 3 May 2027: reason]" has taken their place.
+
+
+@dataclass(frozen=True, slots=True)
+class _TextPair:
+    """One typed text, in the backup and in the replaced database."""
+
+    table: str
+    column: str
+    row: Row
+    before: str
+    after: str
 
 
 @dataclass(slots=True)
@@ -258,36 +307,66 @@ def find_paper_erasures(
 
 
 def _find_in_body(
-    act: Act, body: str, events: Sequence[dict[str, Any]], texts: Sequence[tuple[str, str]], replaced: Snapshot
+    act: Act, body: str, events: Sequence[dict[str, Any]], texts: Sequence[_TextPair], replaced: Snapshot
 ) -> Erasures:
-    erasures, reasons = Erasures(), set()
+    erasures, by_reason = Erasures(), defaultdict[str, list[Erase]](list)
     for data in (event["data"] for event in events):
         rows = replaced.rows("texts", "words", team=act.team, commitment=data.get("reason"))
         reason = rows[0]["words"] if rows else "…"
-        reasons.add(reason)
         erasures.has_unmatched |= not rows
+        command = _build_erasure(act, body, reason, data)
+        by_reason[reason].append(command)
         if person := data.get("person"):
             names = replaced.rows("people", "name", team=act.team, id=person)
             instead = next((row["name"] for row in names if reason in row["name"]), f"[{reason}]")
-            erasures.commands.append(_build_erasure(act, body, person=person, reason=reason, instead=instead))
-    marker = re.compile(rf"(\[[^\[\]:]+: (?:{'|'.join(map(re.escape, sorted(reasons)))})\])")
-    markers: dict[str, str] = {}
-    for before, after in texts:
-        if before != after and marker.search(after):
-            replacements = recover_words(before, marker.split(after))
+            erasures.commands.append(replace(command, person=person, instead=instead))
+    marker = re.compile(rf"(\[[^\[\]:]+: (?:{'|'.join(map(re.escape, sorted(by_reason)))})\])")
+    markers: dict[tuple[str, str], None] = {}
+    for text in texts:
+        if text.before != text.after and marker.search(text.after):
+            replacements = recover_words(text.before, marker.split(text.after))
             erasures.has_unmatched |= replacements is None
-            markers |= replacements or {}
-    unchanged = "\n".join(before for before, after in texts if before == after)
-    for words in sorted(markers, key=len, reverse=True):
-        # Words that survive elsewhere were not erased. They were edited out, and what replaced them was erased.
-        if not re.search(rf"(?<!\w){re.escape(words)}(?!\w)", unchanged):
-            reason = next(reason for reason in sorted(reasons) if f": {reason}]" in markers[words])
-            erasures.commands.append(_build_erasure(act, body, words=words, reason=reason, instead=markers[words]))
+            markers |= dict.fromkeys((replacements or {}).items())
+    repeats = []
+    for words, instead in markers:
+        reason = next(reason for reason in sorted(by_reason) if f": {reason}]" in instead)
+        if (first := _find_first_erasure(words, by_reason[reason], texts)) is not None:
+            repeats.append(replace(first, words=words, instead=instead))
+    erasures.commands += sorted(repeats, key=lambda repeat: (len(repeat.words), len(repeat.hidden)), reverse=True)
     return erasures
 
 
-def _build_erasure(act: Act, body: str, *, reason: str, instead: str, words: str = "", person: str = "") -> Erase:
-    return Erase(act=act, body=body, words=words, person=person, reason=reason, instead=instead, is_repeat=True)
+def _build_erasure(act: Act, body: str, reason: str, logged: Mapping[str, Any]) -> Erase:
+    """Return a command with a logged erasure's scope, which still lacks what to erase."""
+    return Erase(
+        act=act,
+        body=body,
+        words="",
+        person="",
+        reason=reason,
+        instead="",
+        is_repeat=True,
+        hidden=tuple(logged.get("hidden", ())),
+        partly_hidden=tuple(logged.get("partly_hidden", ())),
+    )
+
+
+def _find_first_erasure(words: str, erasures: Iterable[Erase], texts: Sequence[_TextPair]) -> Erase | None:
+    """Return the widest of these erasures that left the words nowhere in its scope, or else the narrowest.
+
+    Return None if each left them in an unchanged text. They were then edited out, and what replaced them was erased.
+    """
+    pattern = re.compile(rf"(?<!\w){re.escape(words)}(?!\w)")
+    kept = [text for text in texts if pattern.search(text.before) and pattern.search(text.after)]
+    narrowest = None
+    for erasure in sorted(erasures, key=lambda erasure: len(erasure.hidden)):
+        scope = Scope(hidden=frozenset(erasure.hidden), partly_hidden=frozenset(erasure.partly_hidden))
+        left = [text for text in kept if scope.has_whole_cell(text.table, text.column, text.row, erasure.body)]
+        if not left:
+            return erasure
+        if all(text.before != text.after for text in left):  # The words may have been typed again since.
+            narrowest = erasure
+    return narrowest
 
 
 def recover_words(before: str, parts: Sequence[str]) -> dict[str, str] | None:
@@ -319,10 +398,8 @@ def _split(text: str, separators: Sequence[str]) -> list[str] | None:
     return [*phrases, text] if text else None
 
 
-def _pair_texts(
-    team: str, people: set[str], restored: Snapshot, replaced: Snapshot
-) -> dict[str, list[tuple[str, str]]]:
-    """Return each body's typed texts as `(in the backup, in the replaced database)`."""
+def _pair_texts(team: str, people: set[str], restored: Snapshot, replaced: Snapshot) -> dict[str, list[_TextPair]]:
+    """Return each body's typed texts."""
     owners = {
         row["id"]: row["body"]
         for table in ("decisions", "meetings")
@@ -334,7 +411,7 @@ def _pair_texts(
         for row in restored.rows(table, "id", "declared_by", team=team)
         if row["declared_by"] in people
     }
-    pairs: dict[str, list[tuple[str, str]]] = defaultdict(list)
+    pairs: dict[str, list[_TextPair]] = defaultdict(list)
     for table, columns in TYPED.items():
         for before, after in () if table in _DERIVED_TABLES else _pair_rows(team, table, restored, replaced):
             # Erasing a person clears what was recorded about them. It does not erase the same words elsewhere.
@@ -343,9 +420,9 @@ def _pair_texts(
             for column in (column for column in columns if column not in cleared):
                 old, new = _list_strings(before.get(column)), _list_strings(after.get(column))
                 if len(old) == len(new):
-                    pairs[body] += zip(old, new, strict=True)
+                    pairs[body] += (_TextPair(table, column, before, *pair) for pair in zip(old, new, strict=True))
                 elif old:
-                    pairs[body].append(("\n".join(old), "\n".join(new)))
+                    pairs[body].append(_TextPair(table, column, before, "\n".join(old), "\n".join(new)))
     return pairs
 
 

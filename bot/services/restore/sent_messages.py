@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from bot.services.restore.lost_changes import History
+from bot.services.shared_writes.files import EXPIRY, RECALL
 from storage.facts import Act
 from storage.message_keys import make_key
 from storage.message_kinds import has_trait, list_kinds
@@ -23,6 +24,8 @@ class CorrectMessages:
     """Messages that the backup knows, as they were last sent. They are rendered again where they now are."""
     lost: tuple[Row, ...] = ()
     """Messages about something that the backup lacks, each with the `data` of the note that replaces it."""
+    recalls: tuple[Row, ...] = ()
+    """The deletions of files that were still waiting, and that the backup lacks."""
 
 
 def name_decision(decision: Row) -> dict[str, str]:
@@ -63,7 +66,13 @@ def compare_messages(
             subject = name_decision(decisions[row["decision"]]) if row["decision"] else {}
             is_gone = bool(row["decision"]) and row["decision"] not in kept_decisions
             lost.append({**row, "data": {**subject, "what": _classify(row["kind"], is_gone=is_gone)}})
-    return CorrectMessages(act=act, changed=tuple(changed.values()), lost=tuple(lost))
+    waiting = (
+        row
+        for kind in (EXPIRY, RECALL)
+        for row in replaced.rows("outbox", "key", "body", "to", "data", team=act.team, kind=kind, state="pending")
+    )
+    recalls = tuple(row for row in waiting if row["key"] not in known)
+    return CorrectMessages(act=act, changed=tuple(changed.values()), lost=tuple(lost), recalls=recalls)
 
 
 def _find_lost_proxy_voters(team: str, restored: Snapshot, replaced: Snapshot) -> set[tuple[str, str]]:
@@ -116,3 +125,7 @@ def correct_messages(tx: Transaction, command: CorrectMessages) -> None:
         # As a reminder, the note is not posted afresh if someone has deleted the message.
         tx.post(LOST_MESSAGE, body=body, to=row["to"], key=key, data=row["data"], reminder=True)
         tx.overwrite(key, _get_place(row))
+    for row in command.recalls:
+        body = row["body"] if row["body"] in bodies else ""
+        copy = {name: row["data"].get(name, "") for name in ("files", "channel", "ts")}
+        tx.post(RECALL, body=body, to=row["to"], key=make_key(RECALL, tx.new_id(), row["to"]), data=copy)

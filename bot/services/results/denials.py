@@ -1,6 +1,6 @@
 """Apply the statements of members who deny how they were counted at a meeting, and say how each one ended."""
 
-from collections.abc import Callable, Collection, Hashable, Iterable, Iterator
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from itertools import product
 
@@ -11,6 +11,7 @@ from bot.services.results.facts import DecisionFacts
 from bot.services.results.ratification_votes import judged_there
 from storage.facts import CastBallotFact, Decision, DecisionState, Ratification
 from storage.facts.around_meetings import Claim, Denial, Denies
+from storage.facts.departures import Departure
 from storage.transaction import Transaction
 
 CORRECTED = "corrected"
@@ -126,15 +127,50 @@ def fallen(tx: Transaction, decision: Decision, answer: Ratification) -> bool:
 
 
 def is_undermined(tx: Transaction, decision: Decision, answer: Ratification) -> bool:
-    """Return whether a meeting could have answered differently, or not at all, if the members' denials are true."""
+    """Return whether a meeting could have answered differently, or not at all, if the members' denials are true.
+
+    That is also tried without anyone who has since been recorded as leaving before the meeting.
+    """
     claims = [denial for denial in denials(tx, decision.id) if denial.meeting == answer.meeting]
-    if answer.vote is None or not claims:
+    leavers = decision.list_leavers(answer.meeting)
+    if answer.vote is None or not (claims or leavers):
         return False
     vote = answer.vote
     readings = list_readings(
         claims, lambda seat: (seat in vote.present, seat in vote.not_voting, vote.get_choice(seat))
     )
-    return any(_changes_answer(tx, decision, answer, vote_without(vote, true), true) for true in readings if true)
+    trials = [(vote_without(vote, true), true) for true in readings if true]
+    if leavers:
+        there = tx.present_seats(answer.meeting, until=answer.at)
+        trials += [(_remove_leavers(left, leavers, there), true) for left, true in ((vote, ()), *trials)]
+    return any(_changes_answer(tx, decision, answer, left, true) for left, true in trials)
+
+
+def _remove_leavers(vote: MeetingVote, leavers: Collection[Departure], there: Mapping[str, str]) -> MeetingVote:
+    """Return a ratification vote without these members, their deputies and the proxies that they gave or cast."""
+    seats = {row.seat for row in leavers if row.seat}
+    absent = seats | {seat for seat, who in there.items() if any(row.removes(seat, who) for row in leavers)}
+    vacant = {row.seat for row in leavers if row.seat and row.successor is None}.difference(vote.vacant)
+
+    def keep(listed: tuple[str, ...]) -> tuple[str, ...]:
+        return tuple(seat for seat in listed if seat not in absent)
+
+    return replace(
+        vote,
+        present=keep(vote.present),
+        acting=keep(vote.acting),
+        against=keep(vote.against),
+        abstained=keep(vote.abstained),
+        not_voting=keep(vote.not_voting),
+        vacant=(*vote.vacant, *sorted(vacant)),
+        alternates=tuple(deputy for deputy in vote.alternates if deputy.seat not in absent),
+        proxies=tuple(
+            proxy
+            for proxy in vote.proxies
+            if proxy.grantor not in seats and (proxy.binding or proxy.holder not in absent)
+        ),
+        casting=None if vote.casting is None or vote.casting.seat in absent else vote.casting,
+    )
 
 
 def _changes_answer(

@@ -10,6 +10,7 @@ from bot.rules.facts.record import Choice, UnnamedCount
 from bot.services.checks.permissions import not_met
 from bot.services.results.denials import denials, is_undermined, list_readings, without
 from bot.services.results.facts import DecisionFacts
+from bot.services.results.leavers import list_counts_without
 from bot.services.results.meeting_records import has_waiting_refusal
 from bot.services.results.outcomes import (
     find_rescinded,
@@ -61,6 +62,10 @@ class Dispute:
     """The meeting whose record is objected to, while its minutes can still be corrected."""
     deputies: tuple[tuple[str, str], ...] = ()
     """The seat and name of each objector who was not that seat's member."""
+    has_leaver: bool = False
+    """The result or its ratification rests on someone who has since been recorded as leaving before it."""
+    leavers: tuple[str, ...] = ()
+    """The names of those who took part and had left. It is empty in a secret ballot."""
 
     @property
     def stops_action(self) -> bool:
@@ -77,6 +82,9 @@ def dispute_on(tx: Transaction, decision: Decision) -> Dispute | None:
 
 
 def has_objection(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a member's objection, or a departure that was entered late, could put a result in dispute."""
+    if decision.later_departures:
+        return True
     return any(vote.disowned for vote in tx.recorded_votes(decision.id)) or bool(tx.denials(decision.id))
 
 
@@ -110,25 +118,29 @@ def dispute_of(tx: Transaction, facts: DecisionFacts) -> Dispute | None:
     """Return the objections to a closed decision and what replaced it, or None if there is neither."""
     if facts.decision.state is not DecisionState.CLOSED:
         return None
-    standing = facts.live_votes
-    recorded = tx.recorded_votes(facts.decision.id)
-    objected = {vote.ballot: vote.seat for vote in recorded if vote.disowned and vote.ballot in standing}
-    meetings = {source.meeting for source in (facts.room, facts.ratification) if source is not None}
-    denied = tuple(denial for denial in denials(tx, facts.decision.id) if denial.meeting in meetings)
+    objected, denied = _find_objections(tx, facts)
     again = opened_again(tx, facts.decision)
-    outcome = outcome_now(tx, facts.without_hold) if objected or denied or again else None
+    is_doubted = bool(objected or denied or facts.decision.later_departures)
+    outcome = outcome_now(tx, facts.without_hold) if is_doubted or again else None
     gone = outcome is not None and bool(again) and (bool(outcome.waiting_for) or outcome.result is Result.CARRIED)
-    if outcome is None or not (objected or denied or gone):
+    if outcome is None or not (is_doubted or gone):
         return None
+    has_leaver = _is_answer_undermined_by_leavers(tx, facts)
     if outcome.result is Result.NOT_RATIFIED and facts.ratification is not None:
         stands = not is_undermined(tx, facts.decision, facts.ratification)
     else:
         stands = not gone and not _could_change(tx, facts, outcome, denied, objected.keys())
+        if facts.decision.later_departures and not gone:
+            # If the objections are enough by themselves, a departure is a cause only if it is too.
+            rests = rests_on_leavers(tx, facts, denied, objected.keys()) if stands else rests_on_leavers(tx, facts)
+            stands, has_leaver = stands and not rests, has_leaver or rests
+    if not (objected or denied or gone or has_leaver):
+        return None
     is_left_to_new_vote = False
     if not stands and not again:  # A disputed decision is not in force, so any new vote takes its place.
         again = list_later_votes(tx, facts.decision)
         gone = bool(outcome.waiting_for) and not all(is_unconfirmed_replacement(tx, vote) for vote in again)
-        is_left_to_new_vote = any(_was_objected_by(tx, facts.decision, meetings, vote.opened_at) for vote in again)
+        is_left_to_new_vote = any(_was_objected_by(tx, facts, vote.opened_at) for vote in again)
     return Dispute(
         seats=tuple(objected.values()),
         stands=stands,
@@ -140,9 +152,22 @@ def dispute_of(tx: Transaction, facts: DecisionFacts) -> Dispute | None:
         denials=denied,
         fallen=facts.ratification.meeting if facts.ratification and facts.fallen else "",
         is_left_to_new_vote=is_left_to_new_vote,
-        meeting=_find_correctable(tx, facts, denied),
+        meeting=_find_correctable(tx, facts, denied, has_leaver=has_leaver),
+        has_leaver=has_leaver,
+        leavers=_name_leavers(tx, facts) if has_leaver else (),
         deputies=_name_deputies(tx, facts, objected, denied),
     )
+
+
+def _find_objections(tx: Transaction, facts: DecisionFacts) -> tuple[dict[str, str], tuple[Denial, ...]]:
+    """Return the seat of each recorded vote that is objected to, by its ID, and the denials of a meeting's record."""
+    recorded, meetings = tx.recorded_votes(facts.decision.id), _list_meetings(facts)
+    objected = {vote.ballot: vote.seat for vote in recorded if vote.disowned and vote.ballot in facts.live_votes}
+    return objected, tuple(denial for denial in denials(tx, facts.decision.id) if denial.meeting in meetings)
+
+
+def _list_meetings(facts: DecisionFacts) -> set[str]:
+    return {source.meeting for source in (facts.room, facts.ratification) if source is not None}
 
 
 def _name_deputies(
@@ -154,8 +179,21 @@ def _name_deputies(
     return tuple((seat, deputy.name) for seat, deputy in deputies.items() if deputy is not None)
 
 
-def _find_correctable(tx: Transaction, facts: DecisionFacts, denied: Iterable[Denial]) -> str:
+def _name_leavers(tx: Transaction, facts: DecisionFacts) -> tuple[str, ...]:
+    """Leave out anyone who left a role without a vote, unless they took part as a deputy."""
+    if tx.terms_on(facts.decision).ballots.shown == "never":
+        return ()
+    took_part = {ballot.cast_by for ballot in facts.ballots}.union(facts.room.there.values() if facts.room else ())
+    if (answer := facts.ratification) is not None:
+        took_part.update(tx.present_seats(answer.meeting, until=answer.at).values())
+    departures = (row.departure for row in facts.decision.later_departures or ())
+    people = dict.fromkeys(row.person for row in departures if row.seat or row.person in took_part)
+    return tuple(leaver.name for leaver in map(tx.person, people) if leaver is not None)
+
+
+def _find_correctable(tx: Transaction, facts: DecisionFacts, denied: Iterable[Denial], *, has_leaver: bool) -> str:
     meetings = [denial.meeting for denial in denied]
+    meetings += [source.meeting for source in (facts.room, facts.ratification) if source is not None and has_leaver]
     hands = (vote for vote in tx.recorded_votes(facts.decision.id) if vote.by_show_of_hands and vote.disowned)
     if facts.room is not None and any(vote.ballot in facts.live_votes for vote in hands):
         meetings.append(facts.room.meeting)
@@ -167,25 +205,52 @@ def _could_change(
     tx: Transaction, facts: DecisionFacts, outcome: Outcome, denied: Collection[Denial], objected: Collection[str]
 ) -> bool:
     """Return whether upholding any of the objections could change the result, or the one that is to be confirmed."""
-    by_others = {vote.ballot for vote in tx.recorded_votes(facts.decision.id) if vote.recorded_by != vote.person}
     entered = facts.as_confirmed
     expected = outcome if entered is facts else outcome_now(tx, entered)
+    readings = _list_upheld(tx, entered, denied, objected)
+    return any(changes_result(expected, outcome_now(tx, reading)) for reading in readings)
+
+
+def rests_on_leavers(
+    tx: Transaction, facts: DecisionFacts, denied: Collection[Denial] = (), objected: Collection[str] = ()
+) -> bool:
+    """Return whether the vote could have gone differently without its later departures, given these objections."""
+    leavers = facts.decision.list_leavers()
+    if any(row.seat == facts.alone for row in leavers):  # They took a chair's action.
+        return True
+    expected = outcome_now(tx, facts.as_confirmed)
+    counts = list_counts_without(tx, facts, leavers)
+    readings = (reading for left in counts for reading in _list_upheld(tx, left.as_confirmed, denied, objected))
+    return any(changes_result(expected, outcome_now(tx, reading)) for reading in readings)
+
+
+def _is_answer_undermined_by_leavers(tx: Transaction, facts: DecisionFacts) -> bool:
+    answer, decision = facts.ratification, facts.decision
+    return answer is not None and bool(decision.list_leavers(answer.meeting)) and is_undermined(tx, decision, answer)
+
+
+def _list_upheld(
+    tx: Transaction, facts: DecisionFacts, denied: Collection[Denial], objected: Collection[str]
+) -> Iterator[DecisionFacts]:
+    """Yield the facts as they would be for each way of upholding the objections."""
+    by_others = {vote.ballot for vote in tx.recorded_votes(facts.decision.id) if vote.recorded_by != vote.person}
     at_motion = [denial for denial in denied if facts.room is not None and denial.meeting == facts.room.meeting]
-    readings = (
+    return (
         without(reading, upheld, by_others)
-        for counted in _list_count_readings(entered, at_motion)
+        for counted in _list_count_readings(facts, at_motion)
         for proxied in _list_proxy_readings(counted, denied)
         for reading in _list_corrections(proxied, objected)
         for upheld in list_readings(at_motion)
     )
-    return any(changes_result(expected, outcome_now(tx, reading)) for reading in readings)
 
 
-def _was_objected_by(tx: Transaction, decision: Decision, meetings: Iterable[str], moment: datetime) -> bool:
+def _was_objected_by(tx: Transaction, facts: DecisionFacts, moment: datetime) -> bool:
+    decision, meetings = facts.decision, _list_meetings(facts)
     denied = (denial for meeting in meetings for denial in tx.denials_at(meeting) if denial.decision == decision.id)
     earlier = {(denial.meeting, denial.seat): denial.said for denial in denied if denial.at <= moment}
-    votes = (vote.objected_at for vote in tx.recorded_votes(decision.id) if vote.disowned)
-    return any(said is not Denies.NOTHING for said in earlier.values()) or any(at and at <= moment for at in votes)
+    times = [vote.objected_at for vote in tx.recorded_votes(decision.id) if vote.disowned]
+    times += [row.entered_at for row in decision.later_departures or ()]
+    return any(said is not Denies.NOTHING for said in earlier.values()) or any(at and at <= moment for at in times)
 
 
 def check_withdrawable(tx: Transaction, decision: Decision) -> Finding | None:
@@ -251,6 +316,8 @@ def disputed(tx: Transaction, facts: DecisionFacts, rule: str) -> Finding | None
     terms, ref = tx.terms_on(facts.decision), facts.decision.ref
     if dispute.overtaken:
         return not_met(terms, "rescinded" if dispute.rescinded else "overtaken", rule, ref=dispute.again)
+    if dispute.has_leaver:
+        return not_met(terms, "departure-disputed", rule, ref=ref)
     if not dispute.seats:
         return not_met(terms, "count-disputed", rule, ref=ref, count=len(dispute.denials))
     return not_met(terms, "votes-disputed", rule, ref=ref, count=len(dispute.seats))
@@ -309,6 +376,21 @@ def list_replaced(tx: Transaction, decision: Decision) -> list[Decision]:
         elif outcome.waiting_for and successors:
             waiting.append(version)
     return in_force + waiting
+
+
+def list_revived_by_refusal(tx: Transaction, decision: Decision) -> list[Decision]:
+    """Return the decisions that would be in force again if the signatory refused this replacement."""
+    revived = []
+    for version in list_replaced(tx, decision):
+        facts = load_facts(tx, version)
+        outcome = outcome_now(tx, facts)
+        is_only_replacement = [later.id for later in list_replacements(tx, version)] == [decision.id]
+        if outcome is not None and outcome.result is Result.CARRIED and is_only_replacement:
+            objected, denied = _find_objections(tx, facts)
+            is_objected = _could_change(tx, facts, outcome, denied, objected.keys())
+            if not (is_objected or (version.later_departures and rests_on_leavers(tx, facts, denied, objected.keys()))):
+                revived.append(version)
+    return revived
 
 
 def mentions_rescinding(text: str) -> bool:

@@ -55,6 +55,7 @@ class EarlierMatter:
     occasion: Occasion
     """The decision or agenda item by which it is named: the latest that resembles the new wording, or the latest."""
     resembles: bool
+    """It is presumed to if the person who takes a chair's action has a conflict in it, and can't read all of it."""
     identical: bool
     interests: tuple[MatterInterest, ...]
     decisions: tuple[Decision, ...]
@@ -63,6 +64,10 @@ class EarlierMatter:
     """Whether it has had the title of the new business."""
     is_due_back: bool = False
     """Whether it is a namesake that was referred, deferred or not reached."""
+    is_secret_match: bool = False
+    """Whether it resembles the new wording only in words that the typist may not read."""
+    is_always_asked: bool = False
+    """Whether it is unfinished and rules out the person who takes a chair's action, whatever that says."""
 
     @property
     def has_safeguards(self) -> bool:
@@ -88,6 +93,7 @@ def find_earlier_matters(
     body: str,
     wording: Wording,
     *,
+    reader: str,
     decider: str = "",
     named: Collection[str] = (),
     ignore: Callable[[EarlierMatter], bool] = lambda _: False,
@@ -96,6 +102,7 @@ def find_earlier_matters(
 ) -> list[EarlierMatter]:
     """Return the matters of the last twelve months to ask about, closest first.
 
+    `reader` typed the wording, so what they may not read changes nothing about the matters that they are asked about.
     `decider` is the person who takes a chair's action. The matters in `named` are returned whatever their wording.
     Those that `ignore` accepts are left out before the closest are chosen. `own` is the matter that the new business
     is already in, and `known` has the IDs of the interests that apply to it whatever the answer.
@@ -108,34 +115,59 @@ def find_earlier_matters(
         interests = list_interests(tx, matter_id)
         if not (similar or interests or matter_id in named):
             continue
-        wordings = [other for occasion in similar for other in _list_wordings(occasion)]
+        readable = [occasion for occasion in similar if can_read(tx, occasion, reader)]
+        wordings = [other for occasion in readable or similar for other in _list_wordings(occasion)]
+        if has_conflict(interests, decider) and (unseen := _select_unseen(tx, occasions, reader)):
+            similar = unseen  # An action that waited only if the words matched would confirm a guess at them.
         is_namesake = any(map(wording.is_namesake_of, wordings))
         matter = EarlierMatter(
             id=matter_id,
-            occasion=(similar or occasions)[-1],
+            occasion=(readable or similar or occasions)[-1],
             resembles=bool(similar),
             identical=any(map(wording.is_identical, wordings)),
             interests=interests,
             decisions=tx.matter_decisions(matter_id),
             is_namesake=is_namesake,
             is_due_back=is_namesake and not was_listed_beside(tx, matter_id, own) and is_waiting(tx, matter_id),
+            is_secret_match=bool(similar) and not readable,
         )
+        if matter.rules_out(decider) and not _is_finished(tx, matter):
+            matter = replace(matter, occasion=(readable or occasions)[-1], is_always_asked=True)
         if matter_id in named or (_is_worth_asking(tx, matter, decider, known) and not ignore(matter)):
             matters.append(matter)
-    matters.sort(key=lambda matter: (matter.identical, get_start(matter.occasion), matter.id), reverse=True)
-    surplus = [matter.id for matter in matters if not matter.has_safeguards][MAX_WITHOUT_INTERESTS:]
-    return [matter for matter in matters if matter.id in named or matter.id not in surplus]
+    return _choose_closest(matters, named)
 
 
-def read_matter(tx: Transaction, decision: Decision) -> EarlierMatter:
-    """Return the matter of a decision that someone has chosen, however old it is."""
+def list_unseen_matters(tx: Transaction, body: str, reader: str) -> list[EarlierMatter]:
+    """Return the matters of the last twelve months that a person can't read all of, whatever their wording."""
+    recent = (_select_unseen(tx, occasions, reader) for occasions in _list_recent_occasions(tx, body).values())
+    return [read_matter(tx, unseen[-1]) for unseen in recent if unseen]
+
+
+def _select_unseen(tx: Transaction, occasions: Iterable[Occasion], reader: str) -> list[Occasion]:
+    return [occasion for occasion in occasions if not can_read(tx, occasion, reader)]
+
+
+def _choose_closest(matters: list[EarlierMatter], named: Collection[str]) -> list[EarlierMatter]:
+    def rank(matter: EarlierMatter) -> tuple[bool, datetime, str]:
+        return matter.identical and not matter.is_secret_match, get_start(matter.occasion), matter.id
+
+    ranked, surplus = sorted(matters, key=rank, reverse=True), set[str]()
+    for is_secret in (False, True):
+        alike = [matter.id for matter in ranked if matter.is_secret_match == is_secret and not matter.has_safeguards]
+        surplus.update(alike[MAX_WITHOUT_INTERESTS:])
+    return [matter for matter in ranked if matter.id in named or matter.id not in surplus]
+
+
+def read_matter(tx: Transaction, occasion: Occasion) -> EarlierMatter:
+    """Return the matter of an occasion that was not found by its wording, however old it is."""
     return EarlierMatter(
-        id=decision.matter,
-        occasion=decision,
+        id=occasion.matter,
+        occasion=occasion,
         resembles=False,
         identical=False,
-        interests=list_interests(tx, decision.matter),
-        decisions=tx.matter_decisions(decision.matter),
+        interests=list_interests(tx, occasion.matter),
+        decisions=tx.matter_decisions(occasion.matter),
     )
 
 
@@ -151,8 +183,8 @@ def _list_recent_occasions(tx: Transaction, body: str) -> dict[str, list[Occasio
 
 def _is_worth_asking(tx: Transaction, matter: EarlierMatter, decider: str, known: Collection[str]) -> bool:
     if not matter.resembles:
-        return matter.rules_out(decider) and not _is_finished(tx, matter)
-    if matter.is_due_back or any(interest.id not in known for interest in matter.interests):
+        return matter.is_always_asked
+    if matter.is_always_asked or matter.is_due_back or any(interest.id not in known for interest in matter.interests):
         return True
     if any(decision.said_money for decision in matter.decisions):
         return True
@@ -335,9 +367,11 @@ def ask_what_is_rescinded(tx: Transaction, new: NewBusiness) -> FieldErrors | No
     if is_answered or not (new.can_ask and new.can_replace and mentions_rescinding(text)):
         return None
     words = set(re.findall(r"[\w-]+", text.casefold()))
-    named = (ident for ident, *texts in tx.decision_texts([new.body]) if words.intersection(map(str.casefold, texts)))
+    rows = (row for row in tx.decision_texts([new.body]) if words.intersection(map(str.casefold, row[1:])))
+    matching = filter(None, (tx.decision(ident) for ident, *_ in rows))
+    named = (row for row in matching if row.ref.casefold() in words or can_read(tx, row, new.person))
     newest = tx.decisions(body=new.body, state=DecisionState.CLOSED, limit=MAX_OFFERED)
-    decisions = {decision.id: decision for decision in (*filter(None, map(tx.decision, named)), *newest)}
+    decisions = {decision.id: decision for decision in (*named, *newest)}
     offered = [show_occasion(tx, decision, new.person) for decision in decisions.values() if can_rescind(tx, decision)]
     facts = {
         "ids": tuple(decision.id for decision in offered),
@@ -352,12 +386,11 @@ def _match_matters(tx: Transaction, new: NewBusiness) -> Links:
     same, doubts, questions, replaces, rescinds = [], [], {}, "", False
     decider = new.person if new.is_chairs_action else ""
     candidates = _list_candidates(tx, new, decider)
-    due_back = [earlier.id for earlier in candidates if earlier.is_due_back]
+    due_back = [earlier.id for earlier in candidates if earlier.is_due_back and not earlier.is_secret_match]
     for earlier in candidates:
         conflicted = earlier.conflicts(decider)
-        # Someone with an interest in a confidential matter already knows of it, so they are asked by its reference.
-        knows_of_it = conflicted or (new.is_motion and earlier.is_namesake and earlier.conflicts(new.person))
-        may_answer = knows_of_it or can_read(tx, earlier.occasion, new.person)
+        # A question that depended on hidden words would confirm a guess at them, so a reviewer gets it instead.
+        may_answer = earlier.is_always_asked or can_read(tx, earlier.occasion, new.person)
         answer = new.answers.get(earlier.id, "") if may_answer else ""
         may_decide = new.can_replace and not earlier.rules_out(decider)
         mistaken = find_correctable(tx, earlier.decisions, decider) if decider and may_decide else None
@@ -406,7 +439,15 @@ def _list_candidates(tx: Transaction, new: NewBusiness, decider: str) -> list[Ea
             return earlier.id in family or _shares_only_heading(tx, typed, earlier)
 
         return find_earlier_matters(
-            tx, new.body, typed.wording, decider=decider, named=new.answers, ignore=ignore, own=new.matter, known=known
+            tx,
+            new.body,
+            typed.wording,
+            reader=new.person,
+            decider=decider,
+            named=new.answers,
+            ignore=ignore,
+            own=new.matter,
+            known=known,
         )
 
     candidates = {earlier.id: earlier for earlier in find(new)}

@@ -188,6 +188,11 @@ def find_stored_data(tx: Transaction, body: str, meeting: str) -> Mapping[str, A
     return next((data for data in versions if data["meeting"] == meeting), None)
 
 
+def has_minutes_file(tx: Transaction, body: str, meeting: str) -> bool:
+    """Return whether a meeting's minutes are the secretary's own file."""
+    return bool(meeting) and parse_file((find_stored_data(tx, body, meeting) or {}).get("file")) is not None
+
+
 # The drafts of minutes that no correction accounts for, such as the one that follows a confirmation.
 # A draft's number is one more than these and the accepted corrections together.
 

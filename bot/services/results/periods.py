@@ -34,7 +34,7 @@ from bot.services.participants.cover import is_in_force, list_cover_requests
 from bot.services.participants.meeting_roles import days_off
 from bot.services.results.facts import DecisionFacts, at_consensus, can_call_vote
 from bot.services.results.rules_input import build_record
-from bot.services.results.voters import owing
+from bot.services.results.voters import map_voters, owing
 from bot.terms.countries import bank_holidays
 from storage.facts import Decision, DecisionState, OfferState
 from storage.facts.between import SentUp
@@ -206,9 +206,9 @@ def can_pass_in_silence(tx: Transaction, decision: Decision) -> bool:
 
 
 def list_silent(terms: Terms, facts: DecisionFacts) -> list[tuple[str, str]]:
-    """Return (seat, person) for each voter, other than the proposer, who has not responded."""
-    silent = owing(terms, replace(facts, needs_no_vote=False))
-    return [(seat, person) for seat, person in silent if person != facts.decision.opened_by]
+    """Return (seat, person) for each voter, other than the proposer, who has not responded and has no proxy."""
+    silent, voters = owing(terms, replace(facts, needs_no_vote=False)), map_voters(terms, facts)
+    return [(seat, person) for seat, person in silent if person != facts.decision.opened_by and not voters[seat].proxy]
 
 
 def puts_proposal(kind: str, *, is_to_member: bool) -> bool:

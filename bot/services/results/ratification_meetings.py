@@ -11,14 +11,17 @@ from bot.rules.facts.findings import Finding
 from bot.rules.terms.parts import Terms
 from bot.services.checks.permissions import not_met
 from bot.services.matters.interests import list_ruled_out
-from bot.services.participants.decision_roles import ROLE_SECRETARIAT, SECRETARIAT
+from bot.services.matters.kept_out import list_secretaries
+from bot.services.participants.acting_chair import list_acting_chairs
+from bot.services.participants.body_roles import those_presiding
+from bot.services.participants.decision_roles import ROLE_SECRETARIAT
 from bot.services.participants.meeting_facts import MeetingFacts, find_current_meeting
 from bot.services.participants.meeting_roles import days_off, load_meeting
 from bot.services.participants.presiding import find_absentees, in_the_chair, list_expected_chairs
 from bot.services.participants.seats import seated_under
 from bot.services.participants.short_notice import find_lack_of_consent
 from bot.services.results.denials import fallen
-from bot.services.results.facts import DecisionFacts
+from bot.services.results.facts import DecisionFacts, get_body
 from bot.services.results.meeting_records import find_entry
 from bot.services.results.ratification_votes import too_few
 from bot.services.results.roll import asked_at
@@ -76,20 +79,6 @@ def days(terms: Terms, decision: Decision, meeting: Meeting) -> tuple[date, date
     return (decision.closed_at or meeting.held_at).astimezone(zone).date(), meeting.held_at.astimezone(zone).date()
 
 
-def recorders(tx: Transaction, decision: Decision, terms: Terms) -> tuple[str, ...]:
-    """Return who is asked to record a ratification: the Chair, or else the Vice-Chair, or else the secretaries.
-
-    During a meeting, the person in the chair is included too.
-    """
-    now = in_the_chair(tx, meeting) if (meeting := find_current_meeting(tx, decision.body)) else None
-    presiding, holders = [now[1]] if now else [], seated_under(tx, decision.body, terms)
-    for seat in (terms.chair, terms.vice_chair):
-        person = holders.get(seat) if seat else None
-        if person is not None:
-            return tuple(dict.fromkeys((*presiding, person)))
-    return tuple(dict.fromkeys((*presiding, *tx.officers(decision.body, SECRETARIAT))))
-
-
 def find_acting_chair(tx: Transaction, decision: Decision, meeting: Meeting) -> str | None:
     """Return who chairs a ratification in place of a Chair who is away, at a meeting not started in Quorate.
 
@@ -107,30 +96,33 @@ def _load_if_chair_away(tx: Transaction, decision: Decision, meeting: Meeting) -
     facts = load_meeting(tx, meeting.id, lock=False)
     if facts is None or facts.sitting.began_at is not None:
         return None
-    usual = recorders(tx, decision, tx.terms_on(decision))
+    terms = tx.terms_on(decision)
+    holders = seated_under(tx, decision.body, terms)
+    officers = [person for seat in (terms.chair, terms.vice_chair) if seat and (person := holders.get(seat))]
+    usual = (*_list_in_chair(tx, decision), *(officers[:1] or list_secretaries(tx, decision.body, decision)))
     return facts if facts.stand_in or find_absentees(tx, facts).issuperset(usual) else None
 
 
+def _list_in_chair(tx: Transaction, decision: Decision) -> list[str]:
+    chair = in_the_chair(tx, meeting) if (meeting := find_current_meeting(tx, decision.body)) else None
+    return [chair[1]] if chair else []
+
+
 def list_prompted(tx: Transaction, decision: Decision, meeting: Meeting) -> tuple[str, ...]:
-    """Return who is prompted about a ratification. If the Chair is away, so is the acting chair or the secretary."""
-    terms = tx.terms_on(decision)
-    people = list_free_recorders(tx, decision, terms)
-    if _load_if_chair_away(tx, decision, meeting) is None:
-        return people
-    if (acting := find_acting_chair(tx, decision, meeting)) is not None:
-        return tuple(dict.fromkeys((*people, acting)))
-    secretaries = tx.officers(decision.body, SECRETARIAT) if may_ratify(terms, by=ROLE_SECRETARIAT).met else ()
-    return (*people, *sorted(set(secretaries) - set(people) - list_ruled_out(tx, decision.matter)))
+    """Return who is asked to record a ratification: who chairs the meeting, and the first for the Chair who may.
 
-
-def list_free_recorders(tx: Transaction, decision: Decision, terms: Terms) -> tuple[str, ...]:
-    """Return who is asked to record a ratification. The secretary is asked in place of anyone who is ruled out."""
-    usual, ruled_out = recorders(tx, decision, terms), list_ruled_out(tx, decision.matter)
-    if ruled_out.isdisjoint(usual):
-        return usual
-    people = dict.fromkeys((*usual, *tx.officers(decision.body, SECRETARIAT)))
-    may_record = may_ratify(terms, by=ROLE_SECRETARIAT).met
-    return tuple(person for person in people if may_record and person not in ruled_out) or usual
+    If she misses the meeting and no one is known to chair it, the secretaries are asked too.
+    """
+    terms, body, ruled_out = tx.terms_on(decision), get_body(tx, decision), list_ruled_out(tx, decision.matter)
+    secretaries = list_secretaries(tx, body.id, decision) if may_ratify(terms, by=ROLE_SECRETARIAT).met else ()
+    chairs = _list_in_chair(tx, decision)
+    if _load_if_chair_away(tx, decision, meeting) is not None:
+        acting = find_acting_chair(tx, decision, meeting)
+        chairs += [acting] if acting else secretaries
+    holders = seated_under(tx, body.id, terms)
+    able = {*chairs, *secretaries, holders.get(terms.chair or ""), holders.get(terms.vice_chair or "")}
+    people = (*chairs, *list_acting_chairs(tx, body, decision, may=able.__contains__))
+    return tuple(dict.fromkeys(person for person in people if person not in ruled_out)) or those_presiding(tx, body)
 
 
 def no_meeting(tx: Transaction, decision: Decision) -> Finding:

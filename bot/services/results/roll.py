@@ -20,7 +20,7 @@ from bot.services.matters.interests import MatterInterest, list_interests, list_
 from bot.services.participants.attendance import map_deputies_at, map_nominees, not_sent, only_attends, unsent
 from bot.services.participants.attendance_history import begun_for, lapsed_by
 from bot.services.participants.contacts import find_unconfirmed, is_unconfirmed_on
-from bot.services.participants.cover import lasts, list_accepted_cover
+from bot.services.participants.cover import drop_wider_proxies, lasts, list_accepted_cover
 from bot.services.participants.decision_roles import Room, doubled_seats
 from bot.services.participants.meeting_facts import MeetingFacts, carry_proxy, map_carried_seats, map_present_seats
 from bot.services.participants.meeting_roles import (
@@ -159,7 +159,7 @@ def list_mandates(tx: Transaction, meeting: MeetingFacts) -> list[Mandate]:
     at = judged_as_of(meeting.meeting, meeting.sitting.closed_at or tx.now())
     cover = [*list_accepted_cover(tx, meeting.body.id), *list_ended_since(tx, meeting.meeting, meeting.sitting)]
     cover = [mandate for mandate in reseat_cover(tx, cover, meeting.holders) if _is_in_force(meeting, mandate, at)]
-    return add_unheld(tx, cover, meeting.meeting, meeting.holders)
+    return add_unheld(tx, drop_wider_proxies(cover), meeting.meeting, meeting.holders)
 
 
 def assemble_roll(

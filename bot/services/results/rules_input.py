@@ -89,7 +89,7 @@ def load_departed_votes(tx: Transaction, decision: Decision, departures: tuple[D
 
 
 def load_facts_with(tx: Transaction, decision: Decision, departures: tuple[Departure, ...]) -> DecisionFacts:
-    """Load a decision's facts as they are with these late departures, which may be only some of those stored."""
+    """Load a decision's facts as they are with these late departures, which may differ from those stored."""
     terms, electorate = tx.terms_on(decision), reseat_electors(tx.frozen_electorate(decision.id), departures)
     conflicts, proxies = tx.conflicts(decision.id), load_proxies(tx, decision)
     statements, steps = tx.statements(decision.id), tx.steps(decision.id)
@@ -99,7 +99,8 @@ def load_facts_with(tx: Transaction, decision: Decision, departures: tuple[Depar
         proxies = departed.choose_proxies(proxies, tx.proxy_votes(decision.id))
         statements = departed.choose_statements(statements)
         # Without a departure, no one else would have voted in its seat after it was entered.
-        if ignored := {row.seat: row.until for row in tx.departures(decision.id) if row not in departures}:
+        if departures != tx.departures(decision.id):
+            ignored = {row.seat: row.until for row in tx.departures(decision.id) if row not in departures}
             cast = tx.ballots(decision.id, live_only=False)
             ballots = departed.choose_ballots(
                 [row for row in cast if row.cast_at <= ignored.get(row.seat, row.cast_at)]
@@ -236,7 +237,11 @@ def _find_unconfirmed(tx: Transaction, decision: Decision, nominations: tuple[No
     if decision.state is DecisionState.CLOSED:
         return frozenset(nomination.person for nomination in nominations if nomination.left_out)
     deputies = {nomination.person for nomination in nominations}
-    return frozenset(person for person in deputies if is_unconfirmed_on(tx, decision, person))
+    unconfirmed = frozenset(person for person in deputies if is_unconfirmed_on(tx, decision, person))
+    if unconfirmed and decision.channel is Channel.MEETING:
+        # A vote from before the motion was marked still counts, and at a meeting that needs its voter in the room.
+        return unconfirmed - {ballot.cast_by for ballot in tx.ballots(decision.id)}
+    return unconfirmed
 
 
 def build_record(facts: DecisionFacts, *, at_close: bool = False) -> Record:

@@ -12,6 +12,7 @@ from bot.rules.facts.findings import OPEN_QUESTIONS, Outcome, Result
 from bot.rules.facts.record import Capacity, Channel, Choice, Entry, MeetingVote
 from bot.rules.terms.parts import Terms
 from bot.services.matters.interests import get_interest_id, has_interest, has_stake
+from bot.services.matters.kept_out import list_secretaries
 from bot.services.participants.confidentiality import can_read_decision
 from bot.services.participants.cover import find_away
 from bot.services.participants.decision_roles import SECRETARIAT
@@ -521,7 +522,7 @@ def _list_action_confirmers(tx: Transaction, facts: DecisionFacts) -> tuple[str,
     action, terms = facts.decision, tx.terms_on(facts.decision)
     holders = seated_under(tx, action.body, terms)
     people = {seat: holders.get(seat) for seat in (*terms.may_preside, *sorted(terms.voters))}
-    secretaries = {f"{SECRETARIAT}:{person}": person for person in tx.officers(action.body, SECRETARIAT)}
+    secretaries = {f"{SECRETARIAT}:{person}": person for person in list_secretaries(tx, action.body, action)}
     eligible = {
         place: person
         for place, person in (people | secretaries).items()

@@ -136,6 +136,7 @@ class Conditions:
     is_delegated: bool = False
     """The terms let the secretary take one too, so a chair's action is called an urgent decision."""
     is_spending: bool = False
+    is_rescission: bool = False
     is_unauthorised: bool = False
     """It passed as an ordinary decision, and a member named a cost only afterwards."""
     is_declined: bool = False
@@ -411,8 +412,8 @@ def read_outcome(tx: Transaction, decision: Decision) -> Outcome | None:
 
 
 def _may_count_differently(tx: Transaction, decision: Decision) -> bool:
-    """Return whether a ruling, denial or deputy's confirmation could have changed which votes count."""
-    if tx.conflicts(decision.id) or tx.denials(decision.id):
+    """Return whether a ruling, denial, departure or deputy's confirmation could have changed which votes count."""
+    if decision.later_departures or tx.conflicts(decision.id) or tx.denials(decision.id):
         return True
     tabled = tx.tabled(decision.id)
     return tabled is not None and bool(tx.sendings(tabled.meeting))
@@ -430,6 +431,7 @@ def read_conditions(tx: Transaction, decision: Decision, outcome: Outcome | None
         is_chairs_action=bool(terms.channels[decision.channel].alone),
         is_delegated=terms.is_urgent_delegated,
         is_spending=is_spending(tx, decision),
+        is_rescission=bool(decision.rescinds),
         is_unauthorised=find_later_report(tx, decision) is not None,
         is_declined=signature is not None and not signature.signed,
         needs_approval=bool(approvals_missing(tx, decision)),

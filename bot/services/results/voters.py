@@ -1,9 +1,11 @@
-"""Work out who has yet to vote, whose vote would not count, and whether a member can replace their deputy's vote.
+"""Work out who casts each member's vote, who has yet to vote, and whether a member can replace their deputy's vote.
 
-No one is asked for a vote that would not count.
+Start with `map_voters`, which requests, reminders and receipts all read. No one is asked for a vote that would not
+count.
 """
 
 from dataclasses import replace
+from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from bot.rules.conduct.actors import are_deputies_voteless, get_deputy_limit
@@ -19,12 +21,91 @@ from bot.services.participants.cover import is_absence_recorded
 from bot.services.participants.decision_roles import Right, doubled_seats
 from bot.services.results.facts import DecisionFacts, find_second_votes, has_binding_vote
 from bot.services.results.rules_input import build_alternates, build_record, load_facts
-from storage.facts import CastBallotFact, Decision, LodgedProxy, OfferState, Statement
+from storage.facts import CastBallotFact, Decision, LodgedProxy, Nomination, OfferState, Statement
 from storage.message_keys import make_key, name_vote_reminder
 from storage.transaction import Transaction
 
 MEMBER_RESTORED = "member-restored"
 """A deputy's vote gave way to the member's earlier one."""
+
+
+class Voter(NamedTuple):
+    """Who casts one seat's vote on one piece of business. It reveals no choice."""
+
+    member: str
+    person: str
+    """The member or deputy who is asked for a ballot. Empty if it is left to a proxy, or no one is in the room."""
+    deputy: str = ""
+    """The deputy who may vote in the member's place."""
+    deputies: tuple[str, ...] = ()
+    """Every deputy who may vote, including standing ones, who act alongside their member."""
+    proxy: LodgedProxy | None = None
+    """The free proxy that applies."""
+
+    @property
+    def reserve(self) -> str:
+        """The proxy's holder, if a deputy comes before them."""
+        return self.proxy.holder_person if self.proxy and self.deputy else ""
+
+
+def map_voters(terms: Terms, facts: DecisionFacts) -> dict[str, Voter]:
+    """Return who casts the vote of each voting seat that is filled, whether or not they have done so.
+
+    A member who is in the room comes first, then their instruction, then a deputy who may vote on this business, and
+    then the holder of a free proxy. A member who has none of these is asked themselves. The rules count in this order.
+    """
+    over = find_seats_over_limit(terms, facts)
+    deputies, proxies = _map_deputies(terms, facts, over), _map_free_proxies(facts)
+    instructed = {
+        proxy.grantor for proxy in facts.proxies_in_force if proxy.grantor not in proxies and proxy.instruction
+    }
+    there = {} if facts.room is None else facts.room.there
+    voters = {}
+    for seat, member in facts.holders.items():
+        if seat not in terms.voters or (member is None and seat not in there):
+            continue
+        able, proxy = deputies.get(seat, ()), proxies.get(seat)
+        covering = (offer.person for offer in able if seat in there or not offer.standing)
+        deputy = "" if seat in instructed else next(covering, "")
+        if facts.room is None:
+            person = deputy or ("" if proxy or seat in instructed else member)
+        else:
+            person = there.get(seat, "")
+            if person and not deputy and seat not in over:  # The rules use no proxy for a seat that is occupied.
+                proxy = None
+        voters[seat] = Voter(member or "", person or "", deputy, tuple(offer.person for offer in able), proxy)
+    return voters
+
+
+def map_reserves(terms: Terms, facts: DecisionFacts) -> dict[str, Voter]:
+    """Return the voter of each seat that has a proxy in reserve."""
+    voters = map_voters(terms, facts) if facts.proxies and facts.nominations else {}
+    return {seat: voter for seat, voter in voters.items() if voter.reserve}
+
+
+def _map_deputies(terms: Terms, facts: DecisionFacts, over_limit: frozenset[str]) -> dict[str, list[Nomination]]:
+    """Return, by seat, the deputies who may read the business and vote on it. One for this vote alone comes first."""
+    deputies: dict[str, list[Nomination]] = {}
+    if not facts.nominations or are_deputies_voteless(terms):
+        return deputies
+    ruled, room = facts.ruled, facts.room
+    for offer in sorted(facts.nominations, key=lambda offer: offer.mandate is not None):
+        if offer.state is not OfferState.ACCEPTED or (room is not None and room.there.get(offer.seat) != offer.person):
+            continue
+        has_vote = offer.authority is not False and offer.seat not in over_limit
+        is_barred = offer.seat in ruled.barred({offer.seat: offer.person}, acting=True)
+        if has_vote and not is_barred and offer.person not in facts.unconfirmed:
+            deputies.setdefault(offer.seat, []).append(offer)
+    return deputies
+
+
+def _map_free_proxies(facts: DecisionFacts) -> dict[str, LodgedProxy]:
+    """Return, by seat, each free proxy that has been cast, or whose holder is still a member."""
+    free = [proxy for proxy in facts.proxies if proxy.state is OfferState.ACCEPTED and proxy.instruction is None]
+    if not free:
+        return {}
+    sitting, cast = set(facts.holders.values()), {vote.proxy for vote in facts.proxy_votes}
+    return {proxy.grantor: proxy for proxy in free if proxy.id in cast or proxy.holder_person in sitting}
 
 
 def find_voteless_present(terms: Terms, facts: DecisionFacts) -> frozenset[str]:
@@ -116,33 +197,40 @@ def check_deputy_limit(tx: Transaction, decision: Decision, terms: Terms, right:
     return explain_deputy_limit(terms) if is_over else None
 
 
-def unused_proxies(facts: DecisionFacts) -> tuple[LodgedProxy, ...]:
-    """Return the free proxies whose holders are asked to cast them. No one is asked once a meeting has ended."""
-    return () if facts.room is not None and facts.room.has_dispersed else list_uncast_proxies(facts)
+def map_awaited_proxies(terms: Terms, facts: DecisionFacts) -> dict[LodgedProxy, Voter]:
+    """Return each free proxy that has yet to be cast and could count, even if voting has not begun, with its voter.
+
+    There are none once a meeting has ended.
+    """
+    room = facts.room
+    if not facts.proxies or (room is not None and room.has_dispersed):
+        return {}
+    settled = facts.answered.keys() | facts.recused | {vote.seat for vote in facts.proxy_votes}
+    return {
+        voter.proxy: voter
+        for seat, voter in map_voters(terms, facts).items()
+        if voter.proxy and seat not in settled and not (room is not None and voter.deputy)
+    }
+
+
+def map_unused_proxies(terms: Terms, facts: DecisionFacts) -> dict[LodgedProxy, Voter]:
+    """Return those of the awaited proxies whose holders can cast them now."""
+    castable = {proxy.id for proxy in list_uncast_proxies(facts)}
+    awaited = map_awaited_proxies(terms, facts) if castable else {}
+    return {proxy: voter for proxy, voter in awaited.items() if proxy.id in castable}
 
 
 def list_uncast_proxies(facts: DecisionFacts) -> tuple[LodgedProxy, ...]:
-    """Return the free proxies in force whose holders could choose a vote, and have not."""
+    """Return the free proxies whose holders could choose a vote and have not, whether or not they are asked to."""
     if facts.consenting or facts.discussing or facts.needs_no_vote or facts.unnamed:
         return ()
-    return tuple(
-        proxy
-        for proxy in _list_usable_proxies(facts)
-        if proxy.instruction is None and proxy.grantor not in facts.answered and proxy.grantor not in facts.recused
-    )
-
-
-def _list_usable_proxies(facts: DecisionFacts) -> tuple[LodgedProxy, ...]:
-    """Return the proxies in force, except unused free proxies whose holder has left or is not at the meeting."""
-    sitting, room = set(facts.holders.values()), facts.room
+    room, free = facts.room, _map_free_proxies(facts)
     return tuple(
         proxy
         for proxy in facts.proxies_in_force
-        if proxy.instruction is not None
-        or (
-            proxy.holder_person in sitting
-            and (room is None or can_cast_free_proxy(proxy.holder, room.there, room.sent))
-        )
+        if proxy.instruction is None and proxy.grantor in free
+        if proxy.grantor not in facts.answered and proxy.grantor not in facts.recused
+        if room is None or can_cast_free_proxy(proxy.holder, room.there, room.sent)
     )
 
 
@@ -159,30 +247,21 @@ def act_owed(terms: Terms, facts: DecisionFacts) -> str:
 
 
 def owing(terms: Terms, facts: DecisionFacts) -> tuple[tuple[str, str], ...]:
-    """Return (seat, person) for each voting seat that has not voted, has no proxy and is not recused.
+    """Return (seat, person) for each member or deputy whose ballot is awaited.
 
-    At a meeting, those present are listed until it ends, even if they had given a proxy. A seat is left out if its
-    organisation has already voted.
+    At a meeting, those present are listed until it ends, even if they had given a proxy. A seat is left out if it is
+    recused, or its organisation has already voted.
     """
-    if facts.discussing or facts.needs_no_vote or facts.unnamed:
+    room = facts.room
+    if facts.discussing or facts.needs_no_vote or facts.unnamed or (room and (room.agreed or room.has_dispersed)):
         return ()
     settled = facts.responded | facts.recused | spoken_for(terms, facts)
-    if facts.room is not None:
+    if room is None:
+        settled |= facts.lapses.voteless.keys() | find_seats_voted_elsewhere(facts)
+    else:
         settled |= find_voteless_present(terms, facts) | find_second_votes(facts)
-        there = {} if facts.room.agreed or facts.room.has_dispersed else facts.room.there
-        return tuple(
-            (s, p) for s, p in there.items() if s in terms.voters and s not in settled and p not in facts.unconfirmed
-        )
-    settled |= {proxy.grantor for proxy in _list_usable_proxies(facts)}
-    settled |= facts.lapses.voteless.keys() | find_seats_voted_elsewhere(facts)
-    alternates = {} if are_deputies_voteless(terms) else facts.alternates
-    over = find_seats_over_limit(terms, facts)
-    alternates = {s: person for s, person in alternates.items() if person not in facts.unconfirmed and s not in over}
-    return tuple(
-        (seat, alternates.get(seat, person))
-        for seat, person in facts.holders.items()
-        if person is not None and seat not in settled and terms.seat(seat).votes
-    )
+    voters = map_voters(terms, facts).items()
+    return tuple((seat, voter.person) for seat, voter in voters if voter.person and seat not in settled)
 
 
 def find_seats_voted_elsewhere(facts: DecisionFacts) -> frozenset[str]:
@@ -216,20 +295,13 @@ def list_other_deputies(terms: Terms, facts: DecisionFacts) -> tuple[tuple[str, 
 
     These are mainly standing deputies, who are asked alongside their member. At a meeting only those present vote.
     """
-    accepted = [nomination for nomination in facts.nominations if nomination.state is OfferState.ACCEPTED]
-    if not accepted or facts.room is not None or facts.discussing or are_deputies_voteless(terms):
+    if not facts.nominations or facts.room is not None or facts.discussing:
         return ()
     owed = owing(terms, facts)
-    seats = {seat for seat, _ in owed} | (facts.ruled.for_alternates & terms.voters) - facts.responded
-    seats = (seats | _find_awaited_for_quorum(terms, facts)) - find_seats_over_limit(terms, facts)
-    deputies = dict.fromkeys(
-        (nomination.seat, nomination.person)
-        for nomination in accepted
-        if nomination.seat in seats
-        and nomination.person not in facts.unconfirmed
-        and nomination.authority is not False
-        and nomination.seat not in facts.ruled.barred({nomination.seat: nomination.person}, acting=True)
-    )
+    seats = {seat for seat, _ in owed} | (facts.ruled.for_alternates - facts.responded)
+    seats |= _find_awaited_for_quorum(terms, facts)
+    voters = map_voters(terms, facts).items()
+    deputies = dict.fromkeys((seat, deputy) for seat, voter in voters if seat in seats for deputy in voter.deputies)
     return tuple(deputy for deputy in deputies if deputy not in owed)
 
 

@@ -1,6 +1,6 @@
 """Check who may withdraw or amend an open vote or a chair's action, and describe an action that was withdrawn."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
@@ -9,8 +9,10 @@ from bot.rules.facts.findings import Finding, Result, Waiting
 from bot.rules.facts.record import Channel
 from bot.rules.terms.parts import Terms
 from bot.services.checks.permissions import Role, check_permission, not_met
-from bot.services.participants.cover import can_vice_chair_act
-from bot.services.participants.decision_roles import actors, offices
+from bot.services.participants.acting_chair import could_act, list_acting_chairs, list_officers
+from bot.services.participants.confidentiality import can_read_decision
+from bot.services.participants.cover import can_vice_chair_act, find_away
+from bot.services.participants.decision_roles import SECRETARIAT, actors, offices
 from bot.services.participants.seats import seated_under
 from bot.services.participants.viewers import find_visible_decision
 from bot.services.results.facts import DecisionFacts, get_body, is_decided_alone
@@ -114,10 +116,7 @@ def check_can_withdraw(tx: Transaction, query: WithdrawalQuery) -> Finding | Non
     """Return why the user may not withdraw a vote that they can see, before they fill in the form."""
     person = query.act.person
     decision = find_visible_decision(tx, query.decision, person, query.channel)
-    if decision is None:
-        return None
-    terms = tx.terms_on(decision)
-    return check_withdrawal(tx, load_facts(tx, decision), terms, person, offices(tx, decision, terms, person))
+    return None if decision is None else explain_withdrawal(tx, decision, person)
 
 
 def check_withdrawal(
@@ -125,7 +124,7 @@ def check_withdrawal(
 ) -> Finding | None:
     """Return why a person may not withdraw a vote or a chair's action, or None.
 
-    On a vote, the other officers act for a Chair who is ruled out.
+    On a vote, the other officers act for a Chair who is ruled out. Whoever acts for an absent one can withdraw hers.
     """
     decision, ruled_out = facts.decision, facts.ruled.people
     if is_chairs_action(tx, decision):
@@ -133,8 +132,50 @@ def check_withdrawal(
     is_free_officer = person not in ruled_out and not roles.isdisjoint({Role.VICE_CHAIR, Role.SECRETARIAT})
     if ruled_out and is_free_officer and seated_under(tx, decision.body, terms).get(terms.chair or "") in ruled_out:
         roles |= {Role.CHAIR}
+    if roles.isdisjoint({Role.OPENER, Role.CHAIR}) and acts_for_opener(tx, decision, person):
+        roles |= {Role.OPENER}
     finding = check_permission("withdrawal", roles, decision=decision, terms=terms, now=tx.now())
     return finding or check_free_to_end(facts, terms, person)
+
+
+def explain_withdrawal(tx: Transaction, decision: Decision, person: str) -> Finding | None:
+    """Return the finding of `check_withdrawal` as someone who has asked to withdraw the decision should read it."""
+    terms, facts = tx.terms_on(decision), load_facts(tx, decision)
+
+    def check(who: str) -> Finding | None:
+        return check_withdrawal(tx, facts, terms, who, offices(tx, decision, terms, who))
+
+    finding = check(person)
+    return finding and name_those_acting(tx, decision, finding, may=lambda who: check(who) is None)
+
+
+def name_those_acting(tx: Transaction, decision: Decision, finding: Finding, *, may: Callable[[str], bool]) -> Finding:
+    """Replace "only the Chair or the opener" with a refusal that names anyone who `may` act in the Chair's place.
+
+    That shows that she is away or ruled out, so it is only for someone who may read the decision.
+    """
+    if finding.code != "not-the-opener":
+        return finding
+    if find_visible_decision(tx, decision.id, tx.act.person) is None or not can_read_decision(tx, decision):
+        return finding
+    terms, body = tx.terms_on(decision), get_body(tx, decision)
+    officers = (*list_acting_chairs(tx, body, decision), *list_officers(tx, body), *tx.officers(body.id, SECRETARIAT))
+    acting = tuple(
+        who
+        for who in dict.fromkeys(officers)
+        if offices(tx, decision, terms, who).isdisjoint({Role.OPENER, Role.CHAIR}) and may(who)
+    )
+    return replace(finding, code="not-acting-for-chair", facts={"people": acting}) if acting else finding
+
+
+def acts_for_opener(tx: Transaction, decision: Decision, person: str) -> bool:
+    """Return whether a Chair started this open vote between meetings and is away, and the person acts for her."""
+    if decision.state is not DecisionState.OPEN or decision.channel is not Channel.REMOTE:
+        return False
+    body = get_body(tx, decision)
+    if decision.opened_by not in list_officers(tx, body) or not could_act(tx, body, person):
+        return False
+    return decision.opened_by in find_away(tx, body.id) and person in list_acting_chairs(tx, body, decision)
 
 
 def check_free_to_end(facts: DecisionFacts, terms: Terms, person: str) -> Finding | None:

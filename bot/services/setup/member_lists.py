@@ -305,7 +305,8 @@ def _read_posts(rows: Sequence[OwnRole], named: Mapping[str, str]) -> dict[str, 
     posts = {}
     for row in rows:
         title, spelling = _split_words(row, named, is_organisation_first=at_start > at_end)
-        post = posts[row.at] = _Post(row, title or spelling or "Member", "" if is_nobody(spelling) else spelling)
+        title = row.title or title or spelling or "Member"
+        post = posts[row.at] = _Post(row, title, "" if is_nobody(spelling) else spelling)
         joined = [named.get(folded(name), "") for name in _JOINER.split(spelling)]
         if folded(spelling) in named:
             post.homes = (named[folded(spelling)],)
@@ -326,6 +327,10 @@ def _split_words(row: OwnRole, named: Mapping[str, str], *, is_organisation_firs
             spelling = ", ".join(texts[start : start + length])
             if folded(spelling) in named:
                 return ", ".join(texts[:start] + texts[start + length :]), spelling
+    within = [(text, name) for text in texts for key, name in named.items() if f" {key} " in f" {folded(text)} "]
+    if len(within) == 1:  # The other words beside it may be anything, such as the person's initials.
+        texts.remove(within[0][0])
+        return ", ".join(texts), within[0][1]
     spelling = texts.pop(0 if is_organisation_first else -1) if texts[1:] else ""
     return ", ".join(texts), spelling
 

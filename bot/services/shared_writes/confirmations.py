@@ -15,6 +15,7 @@ from bot.rules.schema.counting import UncheckedForm
 from bot.rules.terms.parts import Terms, has_secret_ballots
 from bot.services.ledger.budgets import FundingBrief, find_overspending
 from bot.services.matters.interests import has_interest
+from bot.services.matters.kept_out import list_secretaries
 from bot.services.participants.decision_roles import SECRETARIAT, Room
 from bot.services.participants.meeting_facts import MeetingFacts
 from bot.services.participants.seats import map_departures, seated_under
@@ -431,7 +432,7 @@ def _list_confirmers(tx: Transaction, decision: Decision, rule: UncheckedForm) -
     terms = tx.terms_on(decision)
     holders: dict[str, str | None] = dict(seated_under(tx, decision.body, terms))
     places = [rule.confirmed_by] if rule.confirmed_by else list(terms.may_preside)
-    for secretary in () if rule.confirmed_by else tx.officers(decision.body, SECRETARIAT):
+    for secretary in () if rule.confirmed_by else list_secretaries(tx, decision.body, decision):
         places.append(place := f"{SECRETARIAT}:{secretary}")
         holders[place] = secretary
     author = decision.opened_by if terms.channels[decision.channel].alone else ""

@@ -1,7 +1,7 @@
 """Queue the messages that deliver files, and recall a file once something in it is made confidential or erased."""
 
 import hashlib
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
@@ -21,6 +21,8 @@ FILE = "file"
 """The outbox kind of a message that delivers files."""
 RECALL = "file-recall"
 """The outbox kind that deletes from Slack the files that one such message delivered."""
+EXPIRY = "file-expiry"
+"""The outbox kind that waits until a confidential file's time is up, and then recalls it."""
 PROGRESS = "under_way"
 """The key in a file message's data under which delivery saves what it has uploaded."""
 ORIGINAL = "original"
@@ -33,6 +35,7 @@ WITHOUT_BUSINESS = frozenset({"terms", "earlier", "attendance"})
 """The documents that name no item or decision. Any other may, including a new one."""
 SHARING_TIME = timedelta(seconds=30)
 """How long a recall waits for a sender that may be about to share the file."""
+_RECHECK = timedelta(seconds=1)
 
 
 class Tongue(StrEnum):
@@ -58,6 +61,8 @@ class Wanted:
     tongue: Tongue = Tongue.MINE
     changed: Mapping[str, str] | None = None
     part_two: bool = False
+    part_one: bool = False
+    is_for_editing: bool = False
 
 
 def send_file(tx: Transaction, body: str, person: str, wanted: Wanted, once: str = "") -> str:
@@ -69,6 +74,8 @@ def send_file(tx: Transaction, body: str, person: str, wanted: Wanted, once: str
     data = {"document": wanted.document, "about": wanted.about, **(wanted.days or {}), **(wanted.changed or {})}
     data |= {"forms": " ".join(wanted.forms), "tongue": wanted.tongue.value}
     data |= {"part_two": "yes"} if wanted.part_two else {}
+    data |= {"part_one": "yes"} if wanted.part_one else {}
+    data |= {"for_editing": "yes"} if wanted.is_for_editing else {}
     data |= {"unasked": "yes"} if once else {}
     tx.post(FILE, body=body, to=person, key=key, data=data, not_before=tx.now() + AFTERWARDS if once else None)
     return key
@@ -121,6 +128,11 @@ class SentFile:
     def ids(self) -> list[str]:
         """Slack's IDs for the files, including those of any attempt that never seemed to arrive."""
         return [*self.progress.get("earlier", ()), *(file["id"] for file in self.progress.get("files", ()))]
+
+    def is_being_confirmed(self, now: datetime) -> bool:
+        """Return whether it has just been shared, so that its sender is about to learn which message has it."""
+        is_shared = self.message.is_pending and self.progress.get("unseen") and "at" in self.progress
+        return bool(is_shared) and now < datetime.fromisoformat(self.progress["at"]) + SHARING_TIME
 
     def was_made_since(self, moment: datetime) -> bool:
         made_at = datetime.fromisoformat(self.progress["at"]) if "at" in self.progress else self.message.ready_at
@@ -228,14 +240,32 @@ def _list_erased_issues(tx: Transaction, body: str) -> list[Issued]:
 
 
 def _recall(tx: Transaction, body: str, is_affected: Callable[[SentFile], bool]) -> None:
-    """Queue the deletion of each affected file. One that is still being sent is made again from the record."""
     for file in map(SentFile, tx.lock_file_messages(body)):
-        message = file.message
-        if not (file.ids or message.sent_ts or message.is_pending) or not is_affected(file):
-            continue
-        tx.detach_file_message(message.key, {name: value for name, value in message.data.items() if name != PROGRESS})
-        if file.ids or message.sent_ts:
-            copy = {"files": file.ids, "channel": message.sent_channel, "ts": message.sent_ts}
-            wait = tx.now() + SHARING_TIME if message.is_pending else None
-            key = make_key(RECALL, tx.new_id(), message.to)
-            tx.post(RECALL, body=body, to=message.to, key=key, data=copy, not_before=wait)
+        if (file.ids or file.message.sent_ts or file.message.is_pending) and is_affected(file):
+            recall_file(tx, body, file)
+
+
+def expire_file(tx: Transaction, body: str, file: SentFile, after: timedelta, subjects: Iterable[str] = ()) -> None:
+    """Queue a recall for later. It names the files, because their message may be lost or made again."""
+    message = file.message
+    data = {"message": message.key, "subjects": list(subjects), "files": file.ids}
+    key = make_key(EXPIRY, tx.new_id(), message.to)
+    tx.post(EXPIRY, body=body, to=message.to, key=key, data=data, not_before=tx.now() + after)
+
+
+def recall_file(tx: Transaction, body: str, file: SentFile) -> None:
+    """Queue the deletion of a file. One that is still being sent is made again from the record.
+
+    One that has just been shared waits until its message is known. Otherwise it would be sent twice, and the first
+    message could never say that it was removed.
+    """
+    message = file.message
+    if file.is_being_confirmed(tx.now()):
+        expire_file(tx, body, file, _RECHECK)
+        return
+    tx.detach_file_message(message.key, {name: value for name, value in message.data.items() if name != PROGRESS})
+    if file.ids or message.sent_ts:
+        copy = {"files": file.ids, "channel": message.sent_channel, "ts": message.sent_ts}
+        wait = tx.now() + SHARING_TIME if message.is_pending else None
+        key = make_key(RECALL, tx.new_id(), message.to)
+        tx.post(RECALL, body=body, to=message.to, key=key, data=copy, not_before=wait)

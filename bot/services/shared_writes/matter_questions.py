@@ -3,6 +3,8 @@
 from collections.abc import Iterable, Mapping
 
 from bot.services.matters.interests import list_interests
+from bot.services.participants.acting_chair import list_acting_chairs
+from bot.services.participants.confidentiality import is_form_kept_from
 from bot.services.participants.decision_roles import SECRETARIAT
 from bot.services.participants.seats import seated_under
 from bot.services.results.earlier_matters import (
@@ -43,6 +45,7 @@ def raise_question(
     """Store a question about `later`, or about the chair's action in `form`, and send it to the first reviewer."""
     earlier = doubt.earlier.occasion
     reviewers = list_reviewers(tx, body, earlier, later, besides=person if doubt.denied else "")
+    reviewers = [reviewer for reviewer in reviewers if not is_form_kept_from(tx, body.id, form, reviewer)]
     question = MatterQuestion(
         team=tx.team,
         id=tx.new_id(),
@@ -53,7 +56,7 @@ def raise_question(
         typed_at=tx.now(),
         denied=doubt.denied,
         conflicted=doubt.conflicted,
-        asked=next(iter(reviewers), ""),
+        asked=choose_reviewer(tx, body, reviewers),
         form=form,
     )
     tx.add(question)
@@ -105,6 +108,11 @@ def list_reviewers(
     others = (person for person in list_possible_reviewers(tx, body) if person != besides)
     people = select_reviewers(tx, others, earlier.matter, earlier)
     return select_reviewers(tx, people, later.matter, later) if later else people
+
+
+def choose_reviewer(tx: Transaction, body: Body, reviewers: list[str]) -> str:
+    """Return the one of these who is asked, or "" if there are none."""
+    return next(iter(list_acting_chairs(tx, body, may=reviewers.__contains__) or reviewers), "")
 
 
 def select_reviewers(tx: Transaction, people: Iterable[str], matter: str, occasion: Occasion | None) -> list[str]:

@@ -2,9 +2,10 @@
 
 from dataclasses import replace
 
+from bot.rules.decision.quorum_questions import find_named_in_quorum
 from bot.services.participants.attendance import load_attendance_list
 from bot.services.participants.confidentiality import is_item_hidden
-from bot.services.participants.cover import list_accepted_cover, list_meeting_cover
+from bot.services.participants.cover import drop_wider_proxies, list_accepted_cover, list_meeting_cover
 from bot.services.participants.meeting_facts import MeetingFacts, dispersed
 from bot.services.participants.meeting_roles import load_meeting
 from bot.services.participants.proxy_instructions import Instructions, list_live_instructions
@@ -59,25 +60,30 @@ def _find_state(
 ) -> str:
     if mandate.ended_at or mandate.state is OfferState.DECLINED:
         return ENDED
+    applying = drop_wider_proxies(cover)
+    if mandate in cover and mandate not in applying:
+        return COVERED
     if meeting.there.get(mandate.holder or mandate.seat) == mandate.person:
         return PRESENT
     has_begun = meeting.sitting.state is not SittingState.CALLED
     attendance = load_attendance_list(tx, meeting.meeting.id)
-    usable = (other for other in cover if other.instruction or other.person not in attendance.apologies.values())
-    if mandate.seat in meeting.there or (not has_begun and any(_is_replaced_by(mandate, other) for other in usable)):
+    usable = (other for other in applying if other.instruction or other.person not in attendance.apologies.values())
+    if mandate.seat in meeting.there or (
+        not has_begun and any(_is_replaced_by(meeting, mandate, other) for other in usable)
+    ):
         return COVERED
     if mandate.person in attendance.apologies.values():
         return APOLOGIES
     return ABSENT if has_begun and (is_missed or mandate.person in attendance.absent.values()) else EXPECTED
 
 
-def _is_replaced_by(mandate: Mandate, other: Mandate) -> bool:
-    """Return whether other cover takes over: any for a deputy, or a deputy who was asked later for a proxy."""
+def _is_replaced_by(meeting: MeetingFacts, mandate: Mandate, other: Mandate) -> bool:
+    """Return whether other cover takes over. A proxy is not enough for a member whom the quorum names."""
     if other.person == mandate.person or (other.seat, other.state) != (mandate.seat, OfferState.ACCEPTED):
         return False
-    if mandate.kind is MandateKind.ALTERNATE:
-        return other.is_for_absence
-    return other.kind is MandateKind.ALTERNATE and other.given_at > mandate.given_at
+    if other.kind is MandateKind.PROXY:
+        return mandate.kind is MandateKind.ALTERNATE and mandate.seat not in find_named_in_quorum(meeting.terms)
+    return other.is_for_absence or (mandate.kind is MandateKind.PROXY and other.given_at > mandate.given_at)
 
 
 def _list_notice_states(tx: Transaction, meeting: MeetingFacts, mandate: Mandate) -> list[str]:

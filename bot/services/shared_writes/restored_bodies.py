@@ -9,6 +9,7 @@ from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Ruling
 from bot.services.checks.permissions import check_role
 from bot.services.matters.interests import list_interests
+from bot.services.matters.kept_out import is_kept_out
 from bot.services.participants.body_roles import get_officer_roles, in_charge
 from bot.services.results.earlier_matters import has_conflict
 from bot.services.results.facts import get_body
@@ -44,6 +45,8 @@ class LossAnswers:
     hidden: tuple[str, ...] = ()
     reason: str = ""
     """Why the `hidden` items are confidential."""
+    kept: tuple[tuple[str, str], ...] = ()
+    """The vote or item, and a person whom it was kept from."""
     withdrawn: tuple[str, ...] = ()
     changed: tuple[str, ...] = ()
 
@@ -112,7 +115,9 @@ def list_checkers(tx: Transaction, decision: Decision) -> tuple[str, ...]:
     body, interests = get_body(tx, decision), list_interests(tx, decision.matter)
     chairs, secretariat = in_charge(tx, body.id, tx.terms(body.terms))
     officers = (person for person in sorted(chairs | secretariat) if check_may_accept(tx, body, person) is None)
-    return tuple(person for person in officers if not has_conflict(interests, person))
+    return tuple(
+        person for person in officers if not (has_conflict(interests, person) or is_kept_out(tx, decision, person))
+    )
 
 
 def was_restored_since(tx: Transaction, body: str, moment: datetime) -> bool:

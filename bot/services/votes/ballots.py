@@ -112,7 +112,9 @@ def _limit_redraws(
         people |= list_cover_parties(tx, decision, ballot.seat)
     if previous is None and decision.channel is Channel.MEETING:  # A disputed receipt asks its member to vote again.
         people |= {vote.person for vote in tx.recorded_votes(decision.id) if vote.seat == ballot.seat}
-    last_receipt = _get_receipt_key(previous) if previous and previous.cast_by == ballot.cast_by else ""
+    may_be_copy = decision.departures is not None  # A restored ballot's receipt has the key of the original.
+    is_changed = previous is not None and previous.cast_by == ballot.cast_by
+    last_receipt = _get_receipt_key(previous) if previous and is_changed and not may_be_copy else ""
     tx.limit_redraws(*people, last_receipt=last_receipt)
 
 

@@ -185,7 +185,8 @@ def move_to_vote(tx: Transaction, command: MoveToVote) -> VoteOpened | Refusal:
     tx.add(step)
     tx.log(decision.body, "slack:vote:opened", {"seat": presiding.seat}, decision=decision.id)
 
-    announce(tx, "vote-opened", decision, {"by": command.act.person})
+    if decision.confidential is None:  # Otherwise each voter would get this as well as the request.
+        announce(tx, "vote-opened", decision, {"by": command.act.person})
     for answer in tx.statements(decision.id):
         if answer.kind in {Said.CONCERN, Said.BLOCK} and answer.person != presiding.person:
             refresh_notification(

@@ -18,12 +18,19 @@ from bot.services.participants.attendance_history import vote_lost
 from bot.services.participants.contacts import is_crowd, select_outside
 from bot.services.participants.decision_roles import Right, check_alternate_authority, right_to_vote
 from bot.services.participants.recusals import recusals_on
-from bot.services.results.earlier_matters import has_conflict, has_failed
+from bot.services.results.earlier_matters import (
+    Doubt,
+    EarlierMatter,
+    Links,
+    has_conflict,
+    has_failed,
+    list_unseen_matters,
+)
 from bot.services.results.facts import at_consensus, can_call_vote, can_skip_vote, is_planned, is_vote_called
 from bot.services.results.periods import TIME_GIVEN, can_pass_in_silence, find_shortfall, list_silent
 from bot.services.results.ratification_meetings import passed_by
 from bot.services.results.rules_input import build_record, load_facts
-from bot.services.results.voters import owing, unused_proxies
+from bot.services.results.voters import map_unused_proxies, owing
 from bot.services.shared_writes.matter_questions import list_possible_matters
 from bot.services.shared_writes.messages import announce, notify, send_confidential_copies
 from bot.services.shared_writes.refusals import refuse, refuse_unknown
@@ -156,9 +163,30 @@ def start_as_vote_if_contested(tx: Transaction, decision: Decision) -> None:
     """
     if not can_skip_vote(tx.terms_on(decision), decision) or is_vote_called(tx.steps(decision.id)):
         return
-    is_doubtful_motion = decision.channel is Channel.MEETING and _is_in_doubt(tx, decision)
+    is_motion = decision.channel is Channel.MEETING
+    is_doubtful_motion = is_motion and (_is_in_doubt(tx, decision) or _list_unseen_obstacles(tx, decision))
     if is_doubtful_motion or _is_contested(tx, decision) or needs_vote_called(tx, decision):
         _record_call(tx, decision, seat="", person="")
+
+
+def add_unseen_doubts(tx: Transaction, decision: Decision, links: Links) -> Links:
+    """Return a new proposal's links, with a doubt for each hidden matter that could keep it from passing as planned."""
+    if not is_planned(tx.terms_on(decision), decision) or is_vote_called(tx.steps(decision.id)):
+        return links
+    doubted = {doubt.earlier.id for doubt in links.doubts}
+    unseen = (earlier for earlier in _list_unseen_obstacles(tx, decision) if earlier.id not in doubted)
+    doubts = (Doubt(earlier=earlier, denied=False, conflicted=False) for earlier in unseen)
+    return replace(links, doubts=(*links.doubts, *doubts))
+
+
+def _list_unseen_obstacles(tx: Transaction, decision: Decision) -> list[EarlierMatter]:
+    """Return the matters that would require a vote if this were one of them, and that its proposer can't read.
+
+    Their words are not compared, because a vote that depended on them would confirm a guess.
+    """
+    unseen = list_unseen_matters(tx, decision.body, decision.opened_by)
+    others = (earlier for earlier in unseen if earlier.id != decision.matter)
+    return [earlier for earlier in others if _requires_vote(tx, earlier.id, decision.opened_by)]
 
 
 def _is_contested(tx: Transaction, decision: Decision) -> bool:
@@ -179,11 +207,12 @@ def _is_in_doubt(tx: Transaction, decision: Decision) -> bool:
     proposer = decision.opened_by
     if has_conflict(list_interests(tx, decision.matter), proposer):
         return True
-    return any(
-        has_conflict(list_interests(tx, matter), proposer)
-        or any(_has_not_passed(tx, past) for past in tx.matter_decisions(matter))
-        for matter in list_possible_matters(tx, decision)
-    )
+    return any(_requires_vote(tx, matter, proposer) for matter in list_possible_matters(tx, decision))
+
+
+def _requires_vote(tx: Transaction, matter: str, proposer: str) -> bool:
+    is_conflicted = has_conflict(list_interests(tx, matter), proposer)
+    return is_conflicted or any(_has_not_passed(tx, past) for past in tx.matter_decisions(matter))
 
 
 def _has_not_passed(tx: Transaction, decision: Decision) -> bool:
@@ -241,7 +270,7 @@ def _ask_everyone(tx: Transaction, terms: Terms, decision: Decision, reason: Map
     }
     for seat, person in () if facts.discussing else _select_asked(tx, voters):
         notify(tx, "vote-asked", decision, person, f"{decision.id}:{seat}", data={"seat": seat, **reason})
-    for proxy in unused_proxies(facts):
+    for proxy in (proxy for proxy, voter in map_unused_proxies(terms, facts).items() if not voter.reserve):
         notify(tx, "proxy-reminder", decision, proxy.holder_person, f"{proxy.id}:called", data={"proxy": proxy.id})
 
 

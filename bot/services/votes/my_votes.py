@@ -13,8 +13,7 @@ from bot.services.participants.confidentiality import decision_told
 from bot.services.participants.decision_roles import offices
 from bot.services.participants.viewers import find_visible_decision, list_visible_bodies
 from bot.services.results.how_reached import was_agreed_without_count
-from bot.services.results.rules_input import load_facts
-from bot.services.results.withdrawals import check_still_withdrawable, check_withdrawal, is_chairs_action
+from bot.services.results.withdrawals import check_still_withdrawable, explain_withdrawal, is_chairs_action
 from bot.services.shared_writes.refusals import refuse_unknown
 from bot.services.votes.typed_votes import is_like_a_vote
 from storage.facts import Act, CastBallotFact, Decision, DecisionState, LodgedProxy, OfferState, RecordedVote
@@ -139,10 +138,10 @@ def meant(tx: Transaction, query: MeantQuery) -> str | Refusal:
 
 def check_officer(tx: Transaction, query: MeantQuery, decision: Decision) -> Finding | None:
     """Return why the person's offices don't allow the act named by `query.to`, or None."""
+    if query.to == "withdrawal":
+        return explain_withdrawal(tx, decision, query.act.person)
     terms = tx.terms_on(decision)
     roles = offices(tx, decision, terms, query.act.person)
-    if query.to == "withdrawal":
-        return check_withdrawal(tx, load_facts(tx, decision), terms, query.act.person, roles)
     return check_permission(query.to, roles, decision=decision, terms=terms, now=tx.now())
 
 

@@ -16,6 +16,7 @@ from bot.rules.terms.parts import Terms
 from bot.services.checks.fields import FieldErrors, entry_error, reject_field
 from bot.services.checks.permissions import check_timing, not_met
 from bot.services.matters.interests import list_decision_interests
+from bot.services.participants.confidentiality import check_not_kept_out
 from bot.services.participants.meeting_facts import MeetingFacts
 from bot.services.participants.meeting_roles import load_meeting, unfit_at
 from bot.services.results.facts import DecisionFacts, check_hands_allowed
@@ -278,13 +279,13 @@ def build_list(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> Sh
 
 
 def check_recorder(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> Finding | None:
-    """Return a finding if the actor is ruled out of a motion, and so can't record its votes."""
+    """Return a finding if the actor is ruled out or kept out of a motion, and so can't record its votes."""
     tabled = tx.tabled(decision.id)
     roll = take_roll(tx, meeting, tx.item(tabled.item) if tabled else None)
     ruled_out = {interest.declared_by for interest in list_decision_interests(tx, decision) if interest.recuses}
     if tx.act.person in ruled_out | roll.ruled_out_people:
         return not_met(meeting.terms, "hands-ruled-out", "conflicts")
-    return None
+    return check_not_kept_out(tx, decision, tx.act.person)
 
 
 def list_voters(tx: Transaction, terms: Terms, facts: DecisionFacts) -> list[Voter]:

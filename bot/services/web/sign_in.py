@@ -7,6 +7,7 @@ from hmac import compare_digest
 from bot.rules.facts.findings import Refusal
 from bot.services.bodies.languages import gets_both_languages
 from bot.services.bodies.profiles import end_address, end_browsers, store_person
+from bot.services.bodies.publishing import change_attaching
 from bot.services.participants.body_roles import has_part, list_bodies_with
 from bot.services.participants.contacts import CODE_LIFETIME
 from bot.services.reminders.calendars import revoke_feeds
@@ -348,6 +349,25 @@ def list_access(tx: Transaction, query: AboutPerson) -> list[Access] | Refusal:
     candidates = (person for person in people if can_be_given_address(tx, person) or person.id in signed_in)
     entries = (_read_access(tx, person, zone) for person in candidates if has_part(tx, body.id, person.id))
     return [entry for entry in entries if entry.browsers or entry.can_change]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SetAttaching:
+    act: Act
+    body: str
+    attaches_files: bool
+
+
+def set_attaching(tx: Transaction, command: SetAttaching) -> Refusal | None:
+    """Record whether a body's emails have its open papers and minutes attached."""
+    if isinstance(body := check_in_charge(tx, command.body, ""), Refusal):
+        return body
+    change_attaching(tx, body, attaches_files=command.attaches_files)
+    return None
+
+
+def is_attaching(tx: Transaction, query: AboutPerson) -> bool:
+    return (body := tx.body(query.body)) is not None and body.attaches_files
 
 
 def _read_access(tx: Transaction, person: Person, zone: str) -> Access:

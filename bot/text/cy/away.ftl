@@ -67,7 +67,6 @@ acting-nobody = Nid ydych ar bwyllgor eto. I ymuno, gofynnwch i’r ysgrifennydd
 
 away-requested = Mae { $who } wedi cael eich cais.
 away-not-covered = Nid oes neb yn eich lle nes bod { $first } yn derbyn.
-away-cuts-short = Os bydd { $who } yn derbyn, daw eich procsi tan { $last } i ben yn llwyr. Ni fydd neb yn eich lle am weddill y cyfnod hwnnw.
 away-request-accepted = Derbyniodd { $first }.
 away-request-declined = Gwrthododd { $first }.
 away-request-ended = Mae’r cais hwn wedi dod i ben.
@@ -91,7 +90,6 @@ cover-effect-deputy = Byddech yn cymryd lle { $first } ac yn penderfynu sut i bl
 cover-effect-attend = Byddech yn mynychu ac yn siarad ar ran { $first }, ond nid yn pleidleisio.
 cover-effect-set = Mae { $first } wedi dewis y bleidlais, a chaiff ei bwrw’n awtomatig. Mae gennych eich pleidlais eich hun o hyd.
 cover-effect-free = Chi fyddai’n penderfynu sut i fwrw pleidlais { $first }.
-cover-effect-cuts-short = Bydd derbyn yn dod â phrocsi presennol { $first } i ben yn llwyr. Byddai wedi para tan { $last }.
 cover-member-barred = Mae { $first } wedi datgan buddiant. Peidiwch â derbyn os ydych yn rhannu’r buddiant.
 cover-signatory = Os byddwch yn pleidleisio, ni allwch lofnodi hefyd.
 button-cover-accept = Derbyn
@@ -121,6 +119,8 @@ mandate-alternate-accepted = Bydd { $who } yn dirprwyo ar eich rhan.
 mandate-deputy-limit = Dim ond { $count } all ddirprwyo ar yr un pryd. Os enwyd eraill yn gyntaf, ni all eich dirprwy bleidleisio, a gofynnir i chi bleidleisio rhwng cyfarfodydd.
 mandate-proxy-accepted = Bydd { $who } yn dal eich procsi.
     .note = Os byddwch yn pleidleisio eich hun, eich pleidlais chi sy’n cyfrif.
+    .deputy = Os oes { $alternate } yn eich lle hefyd, daw o flaen eich procsi.
+    .overlap = Lle mae eich procsis yn gorgyffwrdd, yr un am y cyfnod byrraf sy’n berthnasol.
 mandate-no-vote = Gall { Y($alternate) } fynychu a siarad, ond nid pleidleisio.
 mandate-declined = Ni all { $who } fod yn eich lle.
 button-ask-another = Gofyn i rywun arall
@@ -266,7 +266,13 @@ officer-ended = Mae { $by } wedi dod â threfniant { $who } ar ran { $member } i
 
 ## Casting a free proxy
 
+reserve-vote = { $deputy } sy’n pleidleisio ar eich rhan. Os na fydd { $deputy } yn pleidleisio, { $holder } sy’n dal eich procsi.
+    .held = { $deputy } sy’n pleidleisio ar ran { $member }. Dim ond os na fydd y naill na’r llall yn pleidleisio y bydd eich pleidlais brocsi yn cyfrif.
+reserve-meeting = { $deputy } sy’n pleidleisio ar eich rhan. Os na fydd { $deputy } yno, { $holder } sy’n dal eich procsi.
+    .rest = { $deputy } sy’n penderfynu ar unrhyw beth a adawsoch yn agored. Os na fydd { $deputy } yno, { $holder } sy’n dal eich procsi.
+    .held = Mae { $deputy } yn y cyfarfod ar ran { $member }, felly ni fyddai pleidlais brocsi yn cyfrif.
 proxy-vote-for = Pleidlais brocsi ar ran { $member }
+proxy-not-cast = Procsi ar ran { $member }: heb ei fwrw
 proxy-vote-note = Os bydd { $first } yn pleidleisio, y bleidlais honno sy’n cyfrif.
 button-by-proxy-for = O blaid (procsi)
 button-by-proxy-against = Yn erbyn (procsi)
@@ -278,6 +284,7 @@ proxy-vote-receipt = Derbynneb { $receipt }
 proxy-receipt-notified = Pleidlais brocsi wedi’i chofnodi
 receipt-proxy-held = Rydych hefyd yn dal procsi ar ran { $member }, sy’n bleidlais ar wahân.
 button-cast-proxy = Bwrw pleidlais brocsi
+button-change-proxy-vote = Newid pleidlais brocsi
 receipt-proxy-uncast = Rydych hefyd yn dal procsi ar ran { $member }, ac nid ydych wedi’i ddefnyddio.
 proxy-ballot-absent = Dim ond os ydych wedi’ch nodi’n bresennol yn y cyfarfod y gallwch fwrw’r bleidlais hon. Os byddwch yn ymuno, bydd yn eich tasgau.
 proxy-ballot-left = Dim ond tra byddwch yn y cyfarfod y gallwch newid y bleidlais hon.

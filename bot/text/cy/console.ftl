@@ -251,9 +251,14 @@ write-up-untouched = { $count ->
  }
 write-up-untouched-done = Trafodwyd
     .gloss = Cofnodir heb benderfyniad
+write-up-untouched-some = Dim ond y rhai cynharaf a gyrhaeddwyd
+    .gloss = Heb eu cyrraedd o { $item }
 write-up-untouched-later = Heb eu cyrraedd
     .gloss = Mae’r busnes yn symud i’r cyfarfod nesaf
 write-up-untouched-list = Dim wedi’i nodi:
+hidden-item-request = Cofnodi busnes cyfrinachol
+    .how = Ni all { $who } gau’r cyfarfod, am nad oes canlyniad i eitem sydd wedi’i chuddio rhagddynt. Cofnodwch beth ddigwyddodd, gydag unrhyw wariant, neu gohiriwch hi. Yna gellir cau’r cyfarfod.
+    .closed = Mae’r cyfarfod wedi’i gau
 write-up-formal = Cofnodir na chyrhaeddwyd y rhain, oni bai eich bod yn mynd yn ôl i’w cofnodi:
 write-up-no-declarations = Bydd y cofnodion yn dweud na chofnodwyd unrhyw ddatganiadau, oni bai eich bod yn mynd yn ôl i’w cofnodi.
 write-up-order = Ym mha drefn y trafododd y cyfarfod yr eitemau?

@@ -33,6 +33,7 @@ email-asks = Mae angen eich sylw ar rywbeth
     .urgent = Angen eich sylw ar frys
     .by = Angen eich sylw erbyn { $when }
 email-saved = Mae eich ymateb wedi’i gofnodi
+email-about-task-waits = Mae tasg yn aros
 email-about-proposal-made = Mae aelod wedi cynnig pleidlais
 email-about-task-reminder = Mae gennych dasg sy’n hwyr
 email-about-duty-said = Newyddion am dasg

@@ -33,6 +33,10 @@ erase-cancelled = Ni ddilëwyd dim.
 ## What an erasure leaves
 
 erase-stays = Heb ei ddileu
+erase-unsearched = Ni chwiliwyd unrhyw fusnes na allwch ei ddarllen, na’i gofnodion Rhan II. { $searchers_count ->
+    [0] Gall eich gweinyddwr ei chwilio
+   *[other] Gall { $searchers } ei chwilio, a’ch gweinyddwr hefyd
+ }
 erase-stays-log = Mae’r testun yn aros mewn { $count ->
     [one] 1 cofnod
    *[other] { $count } cofnod
@@ -52,5 +56,8 @@ erase-stays-outside = Mae Quorate yn dileu’r ffeiliau a anfonodd yn Slack. Mae
 erase-file-not-cleared = Gall olion y testun fod yn ffeil y gronfa ddata o hyd. Gall eich gweinyddwr eu tynnu: gweler y llawlyfr.
 erase-message-cleared = Roedd y neges hon wedi dyddio. Cafodd ei chlirio pan ddilëwyd testun o’r cofnod.
 
-finding-erase-only-in-log = Rhowch destun gwahanol. Dim ond yn y log archwilio y mae’r testun hwn, ac ni ellir byth newid hwnnw
+finding-erase-only-in-log = { $is_limited ->
+    [yes] Rhowch destun gwahanol. Dim ond yn y log archwilio y mae’r testun hwn, ac ni ellir byth newid hwnnw. { erase-unsearched }
+   *[no] Rhowch destun gwahanol. Dim ond yn y log archwilio y mae’r testun hwn, ac ni ellir byth newid hwnnw
+ }
 finding-erase-changed = Gwiriwch y rhagolwg eto. Ni ddilëwyd dim, am fod y cofnod wedi newid

@@ -37,7 +37,7 @@ hands-consensus-yes = Do, drwy gonsensws
 hands-consensus-no = Naddo, pleidlais oedd hi
     .gloss =
         { $kind ->
-            [ratification] Mae’r penderfyniad yn methu, a bydd pawb yn cael neges i stopio
+            [ratification] Mae’r penderfyniad yn methu, a bydd pawb yn cael gwybod
            *[motion] Nid yw’r pleidleisiau hyn yn ddigon i dderbyn y cynnig
         }
 

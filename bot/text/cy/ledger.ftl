@@ -4,10 +4,7 @@ budgets-older = Mae cyllidebau a ddaeth i ben dros flwyddyn yn ôl yng nghofnod 
 signature-replaces = Mae hyn yn disodli { $ref }, ac yn rhoi’r gost gyfan, gan gynnwys unrhyw beth a dalwyd eisoes.
 result-replaces = Mae hyn yn disodli { $ref }.
 card-again-ended = Nid yw’r penderfyniad hwnnw mewn grym mwyach.
-minute-balances-at-close = Dyma’r balansau ar ddiwedd y cyfarfod.
-minute-balances-written-up = Dyma’r balansau ar { MEDDAL($day) }, pan gafodd y cyfarfod ei gofnodi.
 balances-restated = Mae’r balansau’n ystyried cywiriadau diweddarach i’r cofnod.
-minute-committed-later = Ar ôl y cyfarfod y cofnodwyd swm a ddangosir fel un a ymrwymwyd eisoes, felly nid yw’r balansau yn ei adlewyrchu.
 budget-used = { $state ->
     [not-ratified] { $title }: { $amount }, heb ei gadarnhau ond yn cyfrif fel gwariant ({ $ref })
     [replaced] { $title }: { $amount }, wedi’i ddisodli ond yn cyfrif fel gwariant ({ $ref })

@@ -72,6 +72,9 @@ list-ask-chair = Dewiswch pwy sy’n cadeirio
 list-ask-vacancies = Sawl lle gwag sydd ar y pwyllgor?
 list-ask-namesake = Pa un sy’n perthyn i rywun nad yw ar Slack?
 list-not-listed = Neb yn y rhestr hon
+list-retitle = Newid teitl
+list-title = Swydd neu deitl { $name }
+    .hint = Er enghraifft, Trysorydd. Gadewch yn wag i gadw’r hyn sydd ar y rhestr.
 list-same-person = Dim un: yr un person yw’r ddau
 list-vacancies = { $count ->
     [0] Dim lleoedd gwag

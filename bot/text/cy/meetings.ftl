@@ -194,12 +194,35 @@ item-became-not-taken = Heb ei thrafod yn y cyfarfod hwn.
 button-confidential = Nodi’n gyfrinachol
 confidential-intro = Dim ond aelodau all weld eitem gyfrinachol, oni bai bod rhaid iddynt ymneilltuo ohoni.
 confidential-marked = { $title } (cyfrinachol)
-confidential-reason = Rheswm
-    .hint = Gall pawb weld y rheswm. Gadewch yn wag os nad yw’r eitem yn gyfrinachol mwyach.
+confidential-reason = Beth mae pawb yn ei weld
+    .hint = Er enghraifft, Mater staffio. Gadewch yn wag os nad yw’r eitem yn gyfrinachol mwyach.
+kept-from = Pwy na ddylai ddarllen hyn?
+    .hint = Ar gyfer busnes cyfrinachol yn unig. Dim ond dyfarniad all gadw aelod allan, neu unrhyw un sy’n cael pleidlais yn nes ymlaen.
+    .fixed = Tra bydd yn gyfrinachol, bydd hyn yn dal wedi’i guddio rhag { $who }.
+    .signatory = Ni ellir cuddio busnes cyfrinachol rhag { $who }, sef yr unig lofnodwr. I ganiatáu hynny, penodwch ail lofnodwr yn gyntaf.
+    .line = { $who }: { $line }
+    .unavailable = Ni allwch newid pwy na ddylai ddarllen hyn.
+title-kept-from = Cadw rhywun allan
+kept-from-done = Wedi’i gadw. Ni ellir galw’n ôl unrhyw beth y mae rhywun eisoes wedi’i ddarllen neu ei lawrlwytho.
+finding-kept-from-public = Rhowch reswm dros gyfrinachedd hefyd, neu peidiwch â dewis neb
+finding-kept-from-signatory = Dewiswch lai o lofnodwyr. Rhaid i o leiaf un allu darllen hyn, i lofnodi unrhyw wariant
+finding-kept-from-voter = Dewiswch bobl heb ran yn y bleidlais yn unig. Dim ond dyfarniad all gadw aelod neu ddirprwy allan
+finding-kept-from-by-officer = Dim ond swyddog a all ddarllen hyn all newid pwy na ddylai ei ddarllen
 confidential-done = Mae’r eitem yn gyfrinachol nawr, gyda’i phapurau, ei phenderfyniadau a’i chofnodion. Ni ellir galw hysbysiadau, e-byst na chopïau a lawrlwythwyd yn ôl.
 confidential-done-with-later = Mae’r eitem yn gyfrinachol nawr, gyda’i phapurau, ei phenderfyniadau a’i chofnodion. Felly hefyd yr hyn a ddeilliodd ohoni: { $later }. Ni ellir galw hysbysiadau, e-byst na chopïau a lawrlwythwyd yn ôl.
 confidential-later-items = busnes yn y cyfarfod ar { MEDDAL($date) }
 confidential-ended = Nid yw’r eitem yn gyfrinachol. Gall pawb sy’n gweld yr agenda ei darllen.
+mark-decision-reason = Rheswm
+    .hint = Gall pawb weld y rheswm.
+title-mark-decision = Nodi’n gyfrinachol
+submit-mark-decision = Nodi’n gyfrinachol
+mark-decision-intro = Mae hyn hefyd yn cuddio’r hyn a ddeilliodd ohono. Nid oes pleidlais na chanlyniad yn newid.
+    .motion = Mae hyn yn symud yr eitem gyfan i Ran II. Nid oes pleidlais na chanlyniad yn newid.
+mark-decision-done = Mae’r penderfyniad yn gyfrinachol nawr, gyda’i bapurau. Ni ellir galw hysbysiadau, e-byst na chopïau a lawrlwythwyd yn ôl.
+mark-decision-done-with-later = Mae’r penderfyniad yn gyfrinachol nawr, gyda’i bapurau. Felly hefyd fusnes cysylltiedig: { $later }. Ni ellir galw hysbysiadau, e-byst na chopïau a lawrlwythwyd yn ôl.
+deputy-shut-out = Ni all { $deputy } ddarllen y bleidlais hon
+    .why = Mae’n gyfrinachol nawr, ac nid oes swyddog wedi cadarnhau cyfeiriad e-bost y dirprwy hwn ar ran { $member }.
+    .stands = Mae unrhyw bleidlais a fwriwyd eisoes yn dal i gyfrif.
 
 ## Papers
 
@@ -212,16 +235,11 @@ papers-withdrawn = Papurau a dynnwyd yn ôl ({ $day }): { $count }.
 headline-papers-changed = Papurau wedi newid
 papers-not-told = Nid yw’r aelodau wedi cael gwybod. Anfonwch ddiweddariad i roi gwybod iddynt.
 headline-papers-told = Mae’r agenda ddiweddaraf gan yr aelodau
-papers-wait = Gellir anfon y papurau ar ôl cytuno ar yr agenda.
 papers-late = Aeth yr agenda a’r papurau allan { $days ->
     [one] ddiwrnod
     [two] { $days } ddiwrnod
    *[other] { $days } diwrnod
 } yn hwyr{ $cited }.
-button-papers-out = Anfon y papurau
-papers-out-sure = Bydd unrhyw bapurau neu newidiadau’n mynd i’r sianel, a bydd yr amser yn cael ei gofnodi.
-    .away = Bydd yr agenda a’r papurau’n mynd at yr aelodau, a bydd yr amser yn cael ei gofnodi.
-papers-out-done = Mae’r agenda a’r papurau wedi’u hanfon.
 
 ## Risks, issues and reports
 
@@ -448,6 +466,7 @@ closing-possible-ties = Os gallai un o’r pleidleisiau hyn fod yn gyfartal, myn
 closing-ties = Os byddwch yn cau’r cyfarfod nawr, daw’r bleidlais fwrw i ben ac ni chaiff y cynigion hyn eu derbyn:
 closing-started = Dechreuodd
 closing-ended = Daeth i ben
+closing-no-outcome = Nid oes neb ar gael i gofnodi’r rhain. Byddant yn y cofnodion heb ganlyniad, ac yn symud i’r cyfarfod nesaf:
 closing-left = Yn symud i’r cyfarfod nesaf:
 closing-taken = Canlyniad yr eitem dan sylw: { $item }
 closing-taken-done = Wedi’i thrafod
@@ -526,6 +545,10 @@ minutes-released-on = Rhyddhawyd i’r aelodau { MEDDAL($day) }.
 correct-words = Cywiriad
     .hint = Dywedwch beth ddylai’r cofnodion ei ddweud. Bydd eich geiriau ar ddiwedd y drafft, a gallant aros yn y cofnodion cymeradwy.
 correction-done = Mae’r cywiriad wedi’i anfon at yr ysgrifennydd.
+    .officer = Mae’r cywiriad wedi’i anfon at { $who }.
+finding-correction-no-reader = Ni all yr un swyddog ddarllen Rhan II i gyd, felly ni all neb ateb cywiriad yma
+    .next = Codwch ef yn y cyfarfod sy’n cymeradwyo’r cofnodion hyn.
+closing-hidden = Ni allwch weld unrhyw wariant o dan eitemau sydd wedi’u cuddio rhagoch.
 headline-correction = Cywiriad i’r cofnodion drafft
 correction-said = Cais gan { $who }
 button-answer-correction = Ateb y cywiriad

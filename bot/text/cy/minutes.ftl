@@ -20,6 +20,8 @@ minute-awaited-deputy = Mae canlyniad { $items } yn dibynnu ar gyfrif { $names }
        *[other] aelodau hynny
     } wedi cadarnhau’r trefniant eto.
 minute-awaited-refused = Ni chadarnhawyd cofnod { $items }, felly nid oes iddo effaith.
+minute-subject-to-confirmation = Roedd hyn yn amodol ar gadarnhad gan ail berson.
+    .short = Yn amodol ar gadarnhad
 minute-marking = CYFRINACHOL · RHAN II · AELODAU YN UNIG
 minute-marking-front = RHAN I · MAE’R COPI HWN HEFYD YN CYNNWYS RHAN II GYFRINACHOL
 minute-part-two = Rhan II (cyfrinachol)
@@ -27,8 +29,10 @@ minute-part-two-actions = Camau gweithredu Rhan II
 minute-part-two-money = Cofnod ariannol Rhan II
 minute-confidential-item = Eitem gyfrinachol
 minute-taken-in-part-two = Trafodwyd yr eitem hon yn Rhan II. Y rheswm a roddwyd oedd “{ $reason }”.
+    .titled = Trafodwyd yr eitem hon yn Rhan II.
     .again = Trafodwyd yr eitem hon yn Rhan II am yr un rheswm.
 minute-listed-for-part-two = Rhestrwyd yr eitem hon ar gyfer Rhan II. Y rheswm a roddwyd oedd “{ $reason }”.
+    .titled = Rhestrwyd yr eitem hon ar gyfer Rhan II.
     .again = Rhestrwyd yr eitem hon ar gyfer Rhan II am yr un rheswm.
 minute-item-withheld = Nid yw’r eitem hon yn eich copi chi.
 minute-no-actions = Ni chofnodwyd camau gweithredu yn Rhan I, ac nid oes un o Ran I ar agor.
@@ -85,6 +89,7 @@ minute-guests = { $count ->
 minute-proxy = { $holder } ar ran { $member }
 minute-for-items = ar gyfer { $items }
 minute-missed-items = ac eithrio { $items }
+    .all = collodd { $items }
 minute-from-item = o { $item }
 minute-from = o { $time }
     .untimed = cyrhaeddodd yn hwyr
@@ -123,6 +128,7 @@ minute-quorum = { $met ->
     [yes] Roedd cworwm yn y cyfarfod ({ $counted } yn bresennol, angen { $needed }).
    *[no] Nid oedd cworwm yn y cyfarfod ({ $counted } yn bresennol, angen { $needed }).
 }
+minute-quorum-attended = Roedd cworwm yn y cyfarfod (mynychodd { $attended }, angen { $needed }).
 
 ## Interests
 
@@ -254,6 +260,7 @@ minute-withdrawn = TYNNWYD YN ÔL:
 minute-vote-open = PLEIDLAIS YN DAL AR AGOR:
 minute-no-decision-on = DIM PENDERFYNIAD ynghylch cadarnhau
 minute-order-changed = Cofnodir yr eitemau yn y drefn y cawsant eu trafod, gyda’u rhifau ar yr agenda.
+minute-no-outcome = Ni chofnodwyd canlyniad.
 minute-noted = NODWYD.
 minute-deferred = GOHIRIWYD.
 minute-deferred-to-next = GOHIRIWYD tan y cyfarfod nesaf.
@@ -321,11 +328,13 @@ paper-short-vetoed = Rhoddwyd feto:
 minute-log-held = Cadarnhad y cyfarfod i’w wirio
     .refused = Gwrthodiad i gadarnhau i’w wirio
 minute-log-unsigned = Cadarnhawyd, yn aros am lofnod
+minute-log-subject-to-signature = Cadarnhawyd, yn amodol ar lofnod
+minute-log-subject-to-ratification = Yn amodol ar gadarnhad mewn cyfarfod
 minute-log-provisional = Cadarnhawyd, heb fod yn derfynol eto
 minute-log-reopened = Cadarnhawyd, yna disodlwyd
 minute-turnout = Roedd { $there } o’r { $members } aelod yn bresennol ar gyfer yr eitem hon.
 minute-turnout-barred = Roedd { $there } o’r { $members } aelod yn bresennol ar gyfer yr eitem hon, heb gyfrif { $barred } na châi bleidleisio oherwydd buddiant.
-minute-awaits-signature = Roedd yn dal i aros am lofnod.
+minute-awaits-signature = Roedd hyn yn amodol ar lofnod.
 minute-show-of-hands = Pleidleisiwyd drwy godi dwylo.
 minute-recorded-vote = Pleidlais wedi’i chofnodi oedd hon.
 minute-voters = { $choice ->

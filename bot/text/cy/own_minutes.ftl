@@ -1,11 +1,16 @@
 ## Uploading the secretary's own minutes
 
-button-own-minutes = Defnyddio fy nghofnodion
+button-own-minutes = Llwytho’r cofnodion
+button-edit-in-word = Golygu yn Word
+button-minutes-note = Nodyn Quorate
+minutes-file-record = Gwiriwch eich ffeil yn erbyn cofnod Quorate.
+    .no-actions = Dim wedi’u cofnodi
+    .part-two = { $count } yn Rhan II, na chaiff fod yn eich ffeil
 button-replace-minutes = Disodli’r ffeil
-title-own-minutes = Fy nghofnodion fy hun
+title-own-minutes = Llwytho’r cofnodion
 submit-own-minutes = Anfon at yr aelodau
 minutes-file-field = Eich cofnodion
-    .hint = Word (.docx) neu PDF, hyd at { $most } MB. Dim ond y pwyllgor sy’n cael y ffeil hon, gyda nodyn Quorate o’r presenoldeb a’r penderfyniadau.
+    .hint = Word (.docx) neu PDF, hyd at { $most } MB. Dim ond y pwyllgor sy’n cael y ffeil hon. Mae eich ffeil eich hun yn aros yn Slack.
 minutes-file-summary = Beth sydd wedi newid?
     .hint = Bydd yr aelodau’n gweld hyn gyda’r drafft newydd.
 minutes-file-accepts = Mae anfon y ffeil hon yn derbyn y cywiriad y gofynnwyd amdano.

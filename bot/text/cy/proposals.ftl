@@ -127,12 +127,12 @@ same-matter-yes = Yr un mater ydyw
     .due-back = Mae’n parhau â’r busnes anorffenedig hwnnw, gydag unrhyw ddyfarniadau.
 same-matter-no = Mater gwahanol ydyw
     .gloss = Bydd eich ateb ar gofnod i’r sawl sy’n dyfarnu.
-same-matter-held-done = Nid yw hyn wedi’i benderfynu eto. Bydd { $who } yn cadarnhau yn gyntaf a yw’n fater gwahanol. Cewch neges gyda’r ateb.
+same-matter-held-done = Nid yw hyn wedi’i benderfynu eto. Bydd { $who } yn cadarnhau yn gyntaf a yw’n fater gwahanol i unrhyw un y mae gennych fuddiant ynddo. Cewch neges gyda’r ateb.
 same-matter-reviewed-same = Mae { $who } yn dweud mai’r un mater ydyw.
 same-matter-withdrawn = Nid oes angen ateb y cwestiwn hwn, gan fod y cofnod wedi’i ddileu.
 same-matter-reviewed-different = Mae { $who } wedi cadarnhau mai mater gwahanol ydyw.
 same-matter-denied = Mae { $who } yn dweud bod hwn yn wahanol i fater lle mae gwrthdaro buddiannau: { $earlier }.
-same-matter-conflict = Mae { $who } â gwrthdaro buddiannau mewn mater tebyg: { $earlier }.
+same-matter-conflict = Mae { $who } â gwrthdaro buddiannau mewn mater cynharach: { $earlier }.
 
 ## Budgets
 

@@ -27,10 +27,18 @@ card-rescinds = Mae hwn yn diddymu { $ref }: { $title }.
 card-would-rescind = Os caiff ei dderbyn, mae hwn yn diddymu { $ref }: { $title }.
 card-did-not-rescind = Cynnig oedd hwn i ddiddymu { $ref }: { $title }.
 rescission-final = Mae { $ref } wedi’i ddiddymu.
-rescission-provisional = Mae { $ref } wedi’i ddiddymu, yn amodol ar ei gadarnhau yn y cyfarfod nesaf.
-rescission-provisional-until = Mae { $ref } wedi’i ddiddymu, yn amodol ar ei gadarnhau { MEDDAL($date) }.
+rescission-stop = Peidiwch â gweithredu na gwario ar { $ref }.
+rescission-to-ratify = Gofynnir i’r cyfarfod nesaf gadarnhau hyn.
+rescission-to-ratify-on = Gofynnir i’r cyfarfod ar { MEDDAL($date) } gadarnhau hyn.
+rescission-if-refused = { $money ->
+    [yes] Os na fydd yn gwneud hynny, bydd angen pleidlais newydd cyn gwario.
+   *[no] Os na fydd yn gwneud hynny, bydd angen pleidlais newydd cyn bwrw ymlaen.
+ }
 rescission-in-doubt = Peidiwch â gweithredu na gwario ar { $ref } yn y cyfamser.
-rescission-not-ratified = Peidiwch â gweithredu na gwario ar { $ref } heb benderfyniad newydd.
+rescission-not-ratified = Diddymiad heb ei gadarnhau
+rescission-stays-stopped = Mae { $decision } wedi’i atal o hyd.
+rescission-refusal = Bydd y penderfyniad a ddiddymwyd wedi’i atal o hyd
+minute-rescission-refused = Nid yw hyn yn adfer y penderfyniad a ddiddymwyd.
 minute-continues = Cyflwynwyd y cynnig hwn yn lle { $ref }.
 minute-rescinds = Cynnig oedd hwn i ddiddymu { $ref }.
 finding-rescinds = Mae diddymu angen yr un mwyafrif â’r penderfyniad cynharach, ond dim llofnod

@@ -28,6 +28,10 @@ outcome-is-not-ratified = Heb ei gadarnhau
 outcome-is-disputed = Mae anghydfod am y canlyniad
 outcome-is-replaced = Disodlwyd gan bleidlais ddiweddarach
 standing-awaits = Mae’n aros am hyn: { $steps }.
+standing-subject-to = { $result }, yn amodol ar hyn: { $steps }.
+subject-to-signature = llofnod
+subject-to-ratification = cadarnhad mewn cyfarfod
+subject-to-veto = unrhyw feto
 standing-referred = Fe’i cyfeiriwyd am benderfyniad pellach.
 standing-ratification-disputed = Mae anghydfod ynghylch ei gadarnhau.
 standing-refusal-unconfirmed = Cofnodwyd nas cadarnhawyd, ac mae’r cofnod hwnnw i’w wirio.
@@ -509,6 +513,15 @@ spending-can-resume = Gall y { $money ->
     [yes] gwario
    *[no] gwaith
  } ailddechrau
+replacement-can-start = { $money ->
+    [yes] Gall gwario ddechrau o dan y penderfyniad newydd
+   *[no] Gall gwaith ddechrau o dan y penderfyniad newydd
+ }
+spending-notice-overtaken = Nid yw’r hysbysiad hwn yn gyfredol. Mae neges ddiweddarach yn dweud beth y ceir ei wneud.
+hold-stop-amount = Peidiwch â gwario’r { $amount }.
+ref-with-cost = { $ref }, am { $amount }
+earlier-applies = Y penderfyniad cynharach sy’n gymwys yn ei le: { $decision }.
+refusal-revives = Mae hyn yn adfer yr hyn a benderfynwyd o’r blaen: { $decisions }.
 signatory-missing = Angen llofnodwr
 
 ## The casting vote, and confirming a result
@@ -577,7 +590,7 @@ ratification-moved = Mae’r cadarnhau wedi symud i gyfarfod diweddarach.
 ratification-not-needed = Nid oes angen cadarnhau hyn mwyach.
 ratification-recorded-done = { $ratified ->
     [yes] Cofnodwyd: cadarnhawyd.
-   *[other] Cofnodwyd: heb ei gadarnhau. Mae pawb wedi cael neges i stopio.
+   *[other] Cofnodwyd: heb ei gadarnhau. Mae pawb wedi cael gwybod.
  }
 ratification-waits-done = Cofnodwyd. Mae’r canlyniad yn dibynnu ar ddyfarniad, ac mae’r cais wedi’i anfon.
 not-ratified-stop = Stopiwch: heb ei gadarnhau
@@ -596,7 +609,7 @@ outcome-answer-consensus = Cadarnhawyd heb gyfrif pleidleisiau
 outcome-answer-votes = Nodi’r pleidleisiau
 outcome-answer-refused = Heb ei gadarnhau
 outcome-answer-not-reached = Heb ei drafod
-outcome-stops = Mae’r penderfyniad yn methu, a bydd pawb yn cael neges i stopio
+outcome-stops = Mae’r penderfyniad yn methu, a bydd pawb yn cael gwybod
 outcome-either-way = P’un a gafodd ei gadarnhau ai peidio
 outcome-moves-on = Yn symud i’r cyfarfod nesaf
 outcome-disputed = Nid oes modd cadarnhau hyn tra bod anghydfod am y canlyniad.
@@ -615,7 +628,7 @@ outcome-nothing = Nid oes cadarnhad yn aros i chi ei gofnodi.
 outcome-saved = Canlyniad wedi’i gofnodi.
 outcome-recorded = { $ref }: { $outcome ->
     [ratified] cadarnhawyd
-    [refused] heb ei gadarnhau, ac mae pawb wedi cael neges i stopio
+    [refused] heb ei gadarnhau, ac mae pawb wedi cael gwybod
     [waits] yn dibynnu ar ddyfarniad, ac mae’r cais wedi’i anfon
     [unconfirmed] i’w gadarnhau gan ail berson
     [deputy] yn aros i aelod gadarnhau pwy oedd yn dirprwyo
@@ -668,7 +681,9 @@ proxy-void-yours = Nid yw eich procsi’n cyfrif mwyach.
 proxy-void-of = Nid yw’r procsi ar ran { $seat } yn cyfrif mwyach.
 proxy-left-out-yours = Nid yw eich procsi’n cyfrif ar y penderfyniad hwn.
 proxy-left-out-of = Nid yw’r procsi ar ran { $seat } yn cyfrif ar y penderfyniad hwn.
-proxy-void-voted = Cafodd pleidlais ei bwrw’n bersonol.
+proxy-void-voted = Rydych chi neu eich { $alternate } wedi pleidleisio.
+    .holder = Mae’r aelod neu { Y($alternate) } wedi pleidleisio, felly nid oes angen y procsi hwn.
+    .replaced = Nid yw’r bleidlais procsi hon yn cyfrif mwyach, gan fod yr aelod neu { Y($alternate) } wedi pleidleisio.
 proxy-void-voted-elsewhere = Mae’r aelod wedi pleidleisio mewn rôl arall, ac nid oes neb yn pleidleisio ddwywaith.
 proxy-void-recused = Mae hyn yn dilyn dyfarniad ar fuddiant.
 proxy-void-holder-recused = Mae buddiant gan yr aelod oedd yn ei ddal, ac ni chaiff bleidleisio.

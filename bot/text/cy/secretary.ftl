@@ -21,6 +21,7 @@ meeting-draft = Mae { $who } wedi cael y drafft. Dim ond ar ôl galw’r cyfarfo
     .by = Drafftiwyd gan { $who }
     .when = Yn dechrau: { $moment }
     .where = Lleoliad: { $place }
+    .part-two = Ni ddangosir eitemau cyfrinachol yma.
     .consent = Wedi cytuno i rybudd byr: { $who }
     .withdrawn = Mae { $who } wedi tynnu’r cais hwn am gyfarfod yn ôl.
     .not-called = Nid yw’r cyfarfod wedi’i alw. Gwiriwch y dyddiad a’r manylion.

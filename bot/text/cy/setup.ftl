@@ -532,10 +532,12 @@ told-appointed-meeting = Cyfarfod nesaf: { $moment }
 told-appointed-vote = Pleidleisiwch erbyn { $moment }
 told-appointed-agreed = Cytunwyd: { $agreed }.
 told-left = Mae eich penodiad yn dod i ben: { $day }
-    .next = Mae’r pleidleisiau a fwriwyd gennych hyd at eich diwrnod olaf yn dal i gyfrif.
+    .past = Daeth eich penodiad i ben: { $day }
+    .next = Mae’r pleidleisiau a fwriwyd gennych hyd at eich diwrnod olaf yn dal i gyfrif. Gall canlyniad sy’n dibynnu ar un ddiweddarach fod dan anghydfod.
 told-if-incorrect = Os yw hyn yn anghywir, rhowch wybod i { $by }.
 changed-takes = Penodiad o { MEDDAL($day) }: { $who }, { $place }.
 changed-leaves = Mae { $who } yn gadael ({ $day }): { $place }.
+    .past = Mae { $who } wedi gadael ({ $day }): { $place }.
 seat-follows-before = { $who } oedd yn y rôl tan hynny.
 
 ## Changes to the rules

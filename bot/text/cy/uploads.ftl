@@ -1,8 +1,18 @@
 ## Uploading a paper
 
 upload-file = Ffeil
-    .hint = PDF, dogfen, taenlen, cyflwyniad neu lun, hyd at { $most } MB. Mae pob PDF yn mynd i’r pecyn.
+    .hint = PDF, dogfen, taenlen, cyflwyniad neu lun, hyd at { $most } MB. Mae pob PDF yn mynd i’r pecyn. Mae eich ffeil eich hun yn aros yn Slack.
 upload-or-link = Neu ddolen
+title-add-papers = Ychwanegu papurau
+submit-add-papers = Ychwanegu papurau
+upload-files = Enw pob ffeil fydd ei theitl. Gall ffeiliau fod hyd at { $most } MB, ac mae eich ffeiliau eich hun yn aros yn Slack.
+    .pages = Ychwanegwch y papurau hyn cyn troi’r dudalen, neu bydd rhaid eu dewis eto.
+    .missing = Dewiswch ffeil ar gyfer o leiaf un eitem.
+button-paper-link = Ychwanegu dolen
+papers-added-done = { $count ->
+    [0] Ni ychwanegwyd unrhyw bapurau.
+   *[other] Papurau a ychwanegwyd: { $count }.
+ }
 upload-missing = Dewiswch ffeil, neu rhowch ddolen.
 upload-both = Dewiswch ffeil neu rhowch ddolen, nid y ddwy.
 upload-unfit-type = Dewiswch ffeil PDF, Word (.docx), Excel (.xlsx), PowerPoint (.pptx), OpenDocument neu CSV, neu lun (JPEG, PNG neu HEIC). Cadwch fathau eraill fel PDF yn gyntaf.
@@ -35,9 +45,12 @@ uploads-count = Papurau wedi’u lanlwytho: { $count }
 uploads-none = Dim papurau wedi’u lanlwytho.
 uploads-cut = Mae’r pecyn yn rhestru’r papurau eraill.
 uploads-not-for-you = Dim ond pobl ar y pwyllgor a gwesteion all lawrlwytho papurau. Gofynnwch i’r ysgrifennydd.
-button-pack = Lawrlwytho’r pecyn
+button-pack = Lawrlwytho’r cyfan
+    .away = Lawrlwytho’r pecyn
 button-pack-part-one = Lawrlwytho Rhan I
-button-pack-both-parts = Pecyn gyda Rhan II
+    .away = Lawrlwytho Rhan I
+button-pack-both-parts = Y cyfan gyda Rhan II
+    .away = Pecyn gyda Rhan II
 button-remove-paper = Tynnu
 upload-not-in-pack = Ddim yn y pecyn
     .no-room = Ddim yn y pecyn, sy’n llawn

@@ -1,7 +1,7 @@
 ## A vote's papers
 
 vote-files = Papurau
-    .hint = Ffeiliau PDF, dogfennau, taenlenni, cyflwyniadau neu luniau, hyd at { $most } MB yr un. Bydd aelodau’n gweld enw pob ffeil.
+    .hint = Ffeiliau PDF, dogfennau, taenlenni, cyflwyniadau neu luniau, hyd at { $most } MB yr un. Bydd aelodau’n gweld enw pob ffeil. Mae eich ffeil eich hun yn aros yn Slack.
 vote-papers-kept = Papurau i’w cadw
 vote-file-unfit = { $fix } Ffeil: { $name }
 vote-files-done = Wedi’i gadw, gyda’ch papurau. Gallwch gau’r ffenestr hon.

@@ -160,6 +160,7 @@ sum-plus = { $base } plws { $count }
 sum-minus = { $base } minws { $count }
 mixed = { $whole } { $rest }
 actor-chair = { Y($chair) }
+actor-chairs-deputy = { $alternate } { Y($chair) }
 actor-vice-chair = yr is-gadeirydd
 actor-alternate-chair = cadeirydd arall
 actor-member = aelod

@@ -67,7 +67,6 @@ acting-nobody = You’re not on a committee yet. To join one, ask its secretary 
 
 away-requested = Request sent to { $who }.
 away-not-covered = You’re not covered until { $first } accepts.
-away-cuts-short = If { $who } accepts, your proxy until { $last } ends in full. You will not be covered for the rest of that period.
 away-request-accepted = { $first } accepted.
 away-request-declined = { $first } declined.
 away-request-ended = This request has ended.
@@ -91,7 +90,6 @@ cover-effect-deputy = You would take { $first }’s place and decide how to vote
 cover-effect-attend = You would attend and speak for { $first }, but not vote.
 cover-effect-set = { $first } has chosen the vote, and it is cast automatically. You still have your own vote.
 cover-effect-free = You would decide how to cast { $first }’s vote.
-cover-effect-cuts-short = Accepting ends { $first }’s existing proxy in full. It would have lasted until { $last }.
 cover-member-barred = { $first } has declared an interest. Accept only if you don’t share it.
 cover-signatory = If you vote, you can’t also sign.
 button-cover-accept = Accept
@@ -121,6 +119,8 @@ mandate-alternate-accepted = { $who } will deputise for you.
 mandate-deputy-limit = Only { $count } can deputise at once. If others were named first, yours can’t vote, and you’ll be asked to vote between meetings.
 mandate-proxy-accepted = { $who } will hold your proxy.
     .note = If you vote yourself, your own vote counts instead.
+    .deputy = If { A($alternate) } also covers you, they come before your proxy.
+    .overlap = Where your proxies overlap, the one for the shorter time applies.
 mandate-no-vote = The { $alternate } can attend and speak, but not vote.
 mandate-declined = { $who } can’t cover for you.
 button-ask-another = Ask someone else
@@ -266,7 +266,13 @@ officer-ended = { $by } has ended { $who }’s cover for { $member }.
 
 ## Casting a free proxy
 
+reserve-vote = { $deputy } votes for you. If { $deputy } doesn’t vote, { $holder } holds your proxy.
+    .held = { $deputy } votes for { $member }. Your proxy vote counts only if neither of them votes.
+reserve-meeting = { $deputy } votes for you. If { $deputy } isn’t there, { $holder } holds your proxy.
+    .rest = { $deputy } decides on anything that you left open. If { $deputy } isn’t there, { $holder } holds your proxy.
+    .held = { $deputy } is at the meeting for { $member }, so a proxy vote would not count.
 proxy-vote-for = Proxy vote for { $member }
+proxy-not-cast = Proxy for { $member }: not cast
 proxy-vote-note = If { $first } votes, that vote counts instead.
 button-by-proxy-for = For by proxy
 button-by-proxy-against = Against by proxy
@@ -278,6 +284,7 @@ proxy-vote-receipt = Receipt { $receipt }
 proxy-receipt-notified = Proxy vote recorded
 receipt-proxy-held = You also hold { $member }’s proxy, which is a separate vote.
 button-cast-proxy = Cast proxy vote
+button-change-proxy-vote = Change proxy vote
 receipt-proxy-uncast = You also hold { $member }’s proxy, and haven’t cast it.
 proxy-ballot-absent = You can cast this proxy only while you’re recorded as present at the meeting. If you join, it will be in your tasks.
 proxy-ballot-left = You can change this vote only while you’re at the meeting.

@@ -254,9 +254,14 @@ write-up-untouched = { $count ->
  }
 write-up-untouched-done = Dealt with
     .gloss = Minuted with no decision
+write-up-untouched-some = Only the earlier ones were reached
+    .gloss = Not reached from { $item }
 write-up-untouched-later = Not reached
     .gloss = Business moves to the next meeting
 write-up-untouched-list = Nothing entered:
+hidden-item-request = Write up confidential business
+    .how = { $who } can’t close the meeting, because an item that is hidden from them has no outcome. Record what happened, with any spending, or defer it. The meeting can then be closed.
+    .closed = The meeting is closed
 write-up-formal = These will be minuted as not reached, unless you go back and record them:
 write-up-no-declarations = The minutes will say that no declarations were recorded, unless you go back and record them.
 write-up-order = In which order did the meeting take the items?

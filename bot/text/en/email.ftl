@@ -33,6 +33,7 @@ email-asks = Something needs your attention
     .urgent = Needs your urgent attention
     .by = Needs your attention by { $when }
 email-saved = Your response is recorded
+email-about-task-waits = A task is held up
 email-about-proposal-made = A member has proposed a vote
 email-about-task-reminder = You have an overdue task
 email-about-duty-said = News of a task

@@ -33,6 +33,10 @@ erase-cancelled = Nothing was erased.
 ## What an erasure leaves
 
 erase-stays = Not erased
+erase-unsearched = Any business that you can’t read was not searched, nor were its Part II minutes. { $searchers_count ->
+    [0] Your administrator can search it
+   *[other] { $searchers } can search it, and so can your administrator
+ }
 erase-stays-log = The text stays in { $count ->
     [one] 1 audit log entry
    *[other] { $count } audit log entries
@@ -52,5 +56,8 @@ erase-stays-outside = Quorate deletes the files that it sent in Slack. Notificat
 erase-file-not-cleared = The database file may still hold traces of the text. Your administrator can remove them: see Erasing in the manual.
 erase-message-cleared = This message was out of date. It was cleared when text was erased from the record.
 
-finding-erase-only-in-log = Enter different text. This text is only in audit log entries, which can never be changed
+finding-erase-only-in-log = { $is_limited ->
+    [yes] Enter different text. This text is only in audit log entries, which can never be changed. { erase-unsearched }
+   *[no] Enter different text. This text is only in audit log entries, which can never be changed
+ }
 finding-erase-changed = Check the preview again. Nothing was erased, because the record has changed

@@ -40,7 +40,7 @@ hands-consensus-yes = Yes, by consensus
 hands-consensus-no = No, it was a vote
     .gloss =
         { $kind ->
-            [ratification] The decision falls, and everyone is told to stop
+            [ratification] The decision falls, and everyone is told
            *[motion] These votes do not carry the motion
         }
 

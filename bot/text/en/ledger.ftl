@@ -4,10 +4,7 @@ budgets-older = Budgets that ended over a year ago are in the financial log for 
 signature-replaces = This replaces { $ref }, and gives the whole cost, including anything already paid.
 result-replaces = This replaces { $ref }.
 card-again-ended = That decision is no longer in force.
-minute-balances-at-close = These balances are as at the close of the meeting.
-minute-balances-written-up = These balances are as at { $day }, when the meeting was written up.
 balances-restated = The balances allow for later corrections to the record.
-minute-committed-later = An amount shown as already committed was recorded after the meeting, so the balances do not reflect it.
 budget-used = { $state ->
     [not-ratified] { $title }: { $amount }, not ratified but counted as committed ({ $ref })
     [replaced] { $title }: { $amount }, replaced but counted as committed ({ $ref })

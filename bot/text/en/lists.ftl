@@ -72,6 +72,9 @@ list-ask-chair = Choose who chairs
 list-ask-vacancies = How many vacancies does the committee have?
 list-ask-namesake = Which belongs to someone who isn’t in Slack?
 list-not-listed = No one in this list
+list-retitle = Change a title
+list-title = Office or title of { $name }
+    .hint = For example, Treasurer. Leave it empty to keep what the list says.
 list-same-person = Neither: it’s one person
 list-vacancies = { $count ->
     [0] No vacancies

@@ -193,12 +193,35 @@ item-became-not-taken = Not reached at this meeting.
 button-confidential = Mark confidential
 confidential-intro = Only members can see a confidential item, unless they must withdraw from it.
 confidential-marked = { $title } (confidential)
-confidential-reason = Reason
-    .hint = Everyone can see the reason. Leave it empty if the item is no longer confidential.
+confidential-reason = What everyone sees
+    .hint = For example, A staffing matter. Leave it empty if the item is no longer confidential.
+kept-from = Who must not read this?
+    .hint = For confidential business only. A member is kept out only by a ruling, and so is anyone who later gains a vote.
+    .fixed = While it is confidential, this stays hidden from { $who }.
+    .signatory = Confidential business can’t be kept from { $who }, who is the only signatory. To allow that, first appoint a second signatory.
+    .line = { $who }: { $line }
+    .unavailable = You can’t change who this is kept from.
+title-kept-from = Keep someone out
+kept-from-done = Saved. Anything that someone has already read or downloaded can’t be recalled.
+finding-kept-from-public = Give a reason for confidentiality too, or choose no one
+finding-kept-from-signatory = Choose fewer signatories. At least one must be able to read this, to sign any spending
+finding-kept-from-voter = Choose only people who have no part in the vote. A member or deputy is kept out only by a ruling
+finding-kept-from-by-officer = Only an officer who can read this can change who it is kept from
 confidential-done = The item is now confidential, with its papers, decisions and minutes. Notifications, emails and downloaded copies can’t be recalled.
 confidential-done-with-later = The item is now confidential, with its papers, decisions and minutes. So is what followed from it: { $later }. Notifications, emails and downloaded copies can’t be recalled.
 confidential-later-items = business at the meeting on { $date }
 confidential-ended = The item is not confidential. Anyone who can see the agenda can read it.
+mark-decision-reason = Reason
+    .hint = Everyone can see the reason.
+title-mark-decision = Mark confidential
+submit-mark-decision = Mark confidential
+mark-decision-intro = This also hides what followed from it. No vote or result changes.
+    .motion = This moves its whole item to Part II. No vote or result changes.
+mark-decision-done = The decision is now confidential, with its papers. Notifications, emails and downloaded copies can’t be recalled.
+mark-decision-done-with-later = The decision is now confidential, with its papers. So is related business: { $later }. Notifications, emails and downloaded copies can’t be recalled.
+deputy-shut-out = { $deputy } can’t read this vote
+    .why = It is now confidential, and no officer has confirmed the email address of this deputy for { $member }.
+    .stands = Any vote that was already cast still counts.
 
 ## Papers
 
@@ -217,15 +240,10 @@ papers-withdrawn = { $count ->
 headline-papers-changed = Papers changed
 papers-not-told = Members haven’t been told. Send an update to tell them.
 headline-papers-told = Members have the updated agenda
-papers-wait = Papers can be sent once the agenda is agreed.
 papers-late = The agenda and papers were sent { $days ->
     [one] 1 day
    *[other] { $days } days
 } late{ $cited }.
-button-papers-out = Send papers
-papers-out-sure = Any papers or changes will be posted in the channel, and the time recorded.
-    .away = The agenda and papers will be sent to the members, and the time recorded.
-papers-out-done = Agenda and papers sent.
 
 ## Risks, issues and reports
 
@@ -449,6 +467,7 @@ closing-possible-ties = If any of these votes may be tied, get the answer that i
 closing-ties = If you close the meeting now, the casting vote lapses and these motions are not carried:
 closing-started = Started
 closing-ended = Ended
+closing-no-outcome = No one is available to write these up. They will be minuted with no outcome, and move to the next meeting:
 closing-left = Moving to the next meeting:
 closing-taken = Outcome of the current item: { $item }
 closing-taken-done = Completed
@@ -533,6 +552,10 @@ minutes-released-on = Released to the members on { $day }.
 correct-words = Correction
     .hint = Say what the minutes should say. Your words will appear at the end of the draft, and may stay in the approved minutes.
 correction-done = Correction sent to the secretary.
+    .officer = Correction sent to { $who }.
+finding-correction-no-reader = No officer can read all of Part II, so no one can answer a correction here
+    .next = Raise it at the meeting that approves these minutes.
+closing-hidden = You can’t see any spending under items that are hidden from you.
 headline-correction = Correction to the draft minutes
 correction-said = Requested by { $who }
 button-answer-correction = Answer correction

@@ -23,6 +23,8 @@ minute-awaited-deputy = The result of { $items } depends on { $names }, whom { $
        *[other] those members have
     } yet to confirm.
 minute-awaited-refused = The record of { $items } was not confirmed, so it has no effect.
+minute-subject-to-confirmation = This was subject to confirmation by a second person.
+    .short = Subject to confirmation
 minute-marking = CONFIDENTIAL · PART II · MEMBERS ONLY
 minute-marking-front = PART I · THIS COPY ALSO CONTAINS CONFIDENTIAL PART II
 minute-part-two = Part II (confidential)
@@ -30,8 +32,10 @@ minute-part-two-actions = Part II actions
 minute-part-two-money = Part II financial log
 minute-confidential-item = Confidential item
 minute-taken-in-part-two = This item was taken in Part II. The reason given was “{ $reason }”.
+    .titled = This item was taken in Part II.
     .again = This item was taken in Part II for the same reason.
 minute-listed-for-part-two = This item was listed for Part II. The reason given was “{ $reason }”.
+    .titled = This item was listed for Part II.
     .again = This item was listed for Part II for the same reason.
 minute-item-withheld = This item is left out of your copy.
 minute-no-actions = No actions were recorded in Part I, and none from Part I remain open.
@@ -93,6 +97,7 @@ minute-guests = { $count ->
 minute-proxy = { $holder } for { $member }
 minute-for-items = for { $items }
 minute-missed-items = except { $items }
+    .all = missed { $items }
 minute-from-item = from { $item }
 minute-from = from { $time }
     .untimed = arrived late
@@ -131,6 +136,7 @@ minute-quorum = { $met ->
     [yes] The meeting was quorate ({ $counted } present, { $needed } required).
    *[no] The meeting was not quorate ({ $counted } present, { $needed } required).
 }
+minute-quorum-attended = The meeting was quorate ({ $attended } attended, { $needed } required).
 
 ## Interests
 
@@ -262,6 +268,7 @@ minute-withdrawn = WITHDRAWN:
 minute-vote-open = VOTE STILL OPEN:
 minute-no-decision-on = NO DECISION on ratifying
 minute-order-changed = Items are minuted in the order in which they were taken, with their numbers on the agenda.
+minute-no-outcome = No outcome was recorded.
 minute-noted = NOTED.
 minute-deferred = DEFERRED.
 minute-deferred-to-next = DEFERRED to the next meeting.
@@ -329,11 +336,13 @@ paper-short-vetoed = Vetoed:
 minute-log-held = Ratification to be confirmed
     .refused = Refusal to ratify to be confirmed
 minute-log-unsigned = Ratified, awaiting signature
+minute-log-subject-to-signature = Ratified, subject to signature
+minute-log-subject-to-ratification = Subject to ratification
 minute-log-provisional = Ratified, not yet final
 minute-log-reopened = Ratified, then replaced
 minute-turnout = { $there } of { $members } members were present for this item.
 minute-turnout-barred = { $there } of { $members } members were present for this item, not counting { $barred } who could not vote because of an interest.
-minute-awaits-signature = It still awaited a signature.
+minute-awaits-signature = This was subject to signature.
 minute-show-of-hands = A show of hands was taken.
 minute-recorded-vote = This was a recorded vote.
 minute-voters = { $choice ->

@@ -1,11 +1,16 @@
 ## Uploading the secretary's own minutes
 
-button-own-minutes = Use my own minutes
+button-own-minutes = Upload minutes
+button-edit-in-word = Edit in Word
+button-minutes-note = Quorate’s note
+minutes-file-record = Check your file against Quorate’s record.
+    .no-actions = None recorded
+    .part-two = { $count } in Part II, which your file must leave out
 button-replace-minutes = Replace the file
-title-own-minutes = Use my own minutes
+title-own-minutes = Upload minutes
 submit-own-minutes = Send to members
 minutes-file-field = Your minutes
-    .hint = Word (.docx) or PDF, up to { $most } MB. Only the committee gets this file, with Quorate’s note of attendance and decisions.
+    .hint = Word (.docx) or PDF, up to { $most } MB. Only the committee gets this file. Your own upload stays in Slack.
 minutes-file-summary = What has changed?
     .hint = Members see this with the new draft.
 minutes-file-accepts = Sending this file accepts the requested correction.

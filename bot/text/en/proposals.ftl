@@ -128,12 +128,12 @@ same-matter-yes = Yes, it’s the same matter
     .due-back = It continues that unfinished business, with any rulings.
 same-matter-no = No, it’s a different matter
     .gloss = Your answer is recorded and shown to the person who rules.
-same-matter-held-done = This is not decided yet. { $who } must first confirm that it’s a different matter. You’ll get a message with the answer.
+same-matter-held-done = This is not decided yet. { $who } must first confirm that it’s a different matter from any in which you have an interest. You’ll get a message with the answer.
 same-matter-reviewed-same = { $who } says it’s the same matter.
 same-matter-withdrawn = This question needs no answer, because the entry was removed.
 same-matter-reviewed-different = { $who } confirmed that it’s a different matter.
 same-matter-denied = { $who } says this is a different matter from one in which they have a conflict: { $earlier }.
-same-matter-conflict = { $who } has a conflict in a similar matter: { $earlier }.
+same-matter-conflict = { $who } has a conflict in an earlier matter: { $earlier }.
 
 ## Budgets
 

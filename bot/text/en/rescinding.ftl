@@ -27,10 +27,18 @@ card-rescinds = This rescinds { $ref }: { $title }.
 card-would-rescind = If carried, this rescinds { $ref }: { $title }.
 card-did-not-rescind = This was a proposal to rescind { $ref }: { $title }.
 rescission-final = { $ref } is rescinded.
-rescission-provisional = { $ref } is rescinded, subject to ratification at the next meeting.
-rescission-provisional-until = { $ref } is rescinded, subject to ratification on { $date }.
+rescission-stop = Do not act or spend on { $ref }.
+rescission-to-ratify = The next meeting is asked to ratify this.
+rescission-to-ratify-on = The meeting on { $date } is asked to ratify this.
+rescission-if-refused = { $money ->
+    [yes] If it does not, spending needs a new vote.
+   *[no] If it does not, going ahead needs a new vote.
+ }
 rescission-in-doubt = Do not act or spend on { $ref } meanwhile.
-rescission-not-ratified = Do not act or spend on { $ref } without a new decision.
+rescission-not-ratified = Rescission not ratified
+rescission-stays-stopped = { $decision } stays stopped.
+rescission-refusal = The rescinded decision stays stopped
+minute-rescission-refused = This does not restore the decision that was rescinded.
 minute-continues = This motion was put in place of { $ref }.
 minute-rescinds = This was a motion to rescind { $ref }.
 finding-rescinds = Rescinding needs the same majority as the earlier decision, and no signature

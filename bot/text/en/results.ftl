@@ -28,6 +28,10 @@ outcome-is-not-ratified = Not ratified
 outcome-is-disputed = Result disputed
 outcome-is-replaced = Replaced by a later vote
 standing-awaits = It awaits { $steps }.
+standing-subject-to = { $result }, subject to { $steps }.
+subject-to-signature = signature
+subject-to-ratification = ratification
+subject-to-veto = any veto
 standing-referred = It was referred for a further decision.
 standing-ratification-disputed = Its ratification is disputed.
 standing-refusal-unconfirmed = A refusal to ratify it is to be confirmed.
@@ -540,6 +544,15 @@ spending-can-resume = { $money ->
     [yes] Spending
    *[no] Work
  } can resume
+replacement-can-start = { $money ->
+    [yes] Spending can start under the new decision
+   *[no] Work can start under the new decision
+ }
+spending-notice-overtaken = This notice is out of date. A later message says what may be done.
+hold-stop-amount = Do not spend the { $amount }.
+ref-with-cost = { $ref }, for { $amount }
+earlier-applies = The earlier decision applies instead: { $decision }.
+refusal-revives = This brings back what was decided before: { $decisions }.
 signatory-missing = Signatory needed
 
 ## The casting vote, and confirming a result
@@ -608,7 +621,7 @@ ratification-moved = Ratification has moved to a later meeting.
 ratification-not-needed = This no longer needs ratifying.
 ratification-recorded-done = { $ratified ->
     [yes] Recorded as ratified.
-   *[other] Recorded as not ratified. Everyone has been told to stop.
+   *[other] Recorded as not ratified. Everyone has been told.
  }
 ratification-waits-done = Recorded. The outcome depends on a ruling, which has been requested.
 not-ratified-stop = Stop: not ratified
@@ -627,7 +640,7 @@ outcome-answer-consensus = Ratified without a count
 outcome-answer-votes = Enter the votes
 outcome-answer-refused = Not ratified
 outcome-answer-not-reached = Not reached
-outcome-stops = The decision falls, and everyone is told to stop
+outcome-stops = The decision falls, and everyone is told
 outcome-either-way = Whether or not it was ratified
 outcome-moves-on = Moves to the next meeting
 outcome-disputed = This can’t be ratified while the result is disputed.
@@ -646,7 +659,7 @@ outcome-nothing = No ratification is waiting for you to record.
 outcome-saved = Outcome recorded.
 outcome-recorded = { $ref }: { $outcome ->
     [ratified] ratified
-    [refused] not ratified, and everyone has been told to stop
+    [refused] not ratified, and everyone has been told
     [waits] depends on a ruling, which has been requested
     [unconfirmed] to be confirmed by a second person
     [deputy] waits for a member to confirm who deputised for them
@@ -699,7 +712,9 @@ proxy-void-yours = Your proxy no longer counts.
 proxy-void-of = The proxy for { $seat } no longer counts.
 proxy-left-out-yours = Your proxy does not count on this decision.
 proxy-left-out-of = The proxy for { $seat } does not count on this decision.
-proxy-void-voted = A vote was cast in person.
+proxy-void-voted = You or your { $alternate } voted.
+    .holder = The member or their { $alternate } has voted, so this proxy is not needed.
+    .replaced = This proxy vote no longer counts, because the member or their { $alternate } has voted.
 proxy-void-voted-elsewhere = The member has voted in another role, and no one votes twice.
 proxy-void-recused = This follows a ruling on an interest.
 proxy-void-holder-recused = The member who held it has an interest and can’t vote.

@@ -21,6 +21,7 @@ meeting-draft = Draft sent to { $who }. Members get notice only once the meeting
     .by = Drafted by { $who }
     .when = Starts: { $moment }
     .where = Venue: { $place }
+    .part-two = Confidential items are not shown here.
     .consent = Agreed to short notice: { $who }
     .withdrawn = { $who } withdrew this request for a meeting.
     .not-called = The meeting has not been called. Check its date and details.

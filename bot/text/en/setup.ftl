@@ -542,10 +542,12 @@ told-appointed-meeting = Next meeting: { $moment }
 told-appointed-vote = Vote by { $moment }
 told-appointed-agreed = Agreed: { $agreed }.
 told-left = Your appointment ends on { $day }
-    .next = Votes you cast up to your last day still count.
+    .past = Your appointment ended on { $day }
+    .next = Votes you cast up to your last day still count. A result that depends on a later one may be disputed.
 told-if-incorrect = If this is incorrect, tell { $by }.
 changed-takes = { $who } is appointed from { $day }: { $place }.
 changed-leaves = { $who } leaves on { $day }: { $place }.
+    .past = { $who } left on { $day }: { $place }.
 seat-follows-before = { $who } had the role until then.
 
 ## Changes to the rules

@@ -1,8 +1,19 @@
 ## Uploading a paper
 
 upload-file = File
-    .hint = A PDF, document, spreadsheet, presentation or photo, up to { $most } MB. PDFs go into the pack.
+    .hint = A PDF, document, spreadsheet, presentation or photo, up to { $most } MB. PDFs go into the pack. Your own upload stays in Slack.
 upload-or-link = Or a link
+title-add-papers = Add papers
+submit-add-papers = Add papers
+upload-files = File names become titles. Files can be up to { $most } MB, and stay in Slack.
+    .pages = Add these papers before you turn the page, or you’ll have to choose them again.
+    .missing = Choose a file for at least one item.
+button-paper-link = Add a link instead
+papers-added-done = { $count ->
+    [0] No papers were added.
+    [one] 1 paper added.
+   *[other] { $count } papers added.
+ }
 upload-missing = Choose a file, or enter a link.
 upload-both = Choose a file or enter a link, not both.
 upload-unfit-type = Choose a PDF, Word (.docx), Excel (.xlsx), PowerPoint (.pptx), OpenDocument or CSV file, or a photo (JPEG, PNG or HEIC). Save other types as PDF first.
@@ -38,9 +49,12 @@ uploads-count = { $count ->
 uploads-none = No uploaded papers.
 uploads-cut = The pack lists the other papers.
 uploads-not-for-you = Only people on the committee and invited guests can download papers. Ask the secretary.
-button-pack = Download the pack
-button-pack-part-one = Download pack: Part I
-button-pack-both-parts = Pack with Part II
+button-pack = Download all
+    .away = Download the pack
+button-pack-part-one = Download all: Part I
+    .away = Download pack: Part I
+button-pack-both-parts = All, with Part II
+    .away = Pack with Part II
 button-remove-paper = Remove
 upload-not-in-pack = Not in the pack
     .no-room = Not in the pack, which is full

@@ -1,7 +1,7 @@
 ## A vote's papers
 
 vote-files = Papers
-    .hint = PDFs, documents, spreadsheets, presentations or photos, up to { $most } MB each. Members see each file’s name.
+    .hint = PDFs, documents, spreadsheets, presentations or photos, up to { $most } MB each. Members see each file’s name. Your own upload stays in Slack.
 vote-papers-kept = Papers to keep
 vote-file-unfit = { $fix } File: { $name }
 vote-files-done = Saved, with your papers. You can close this window.

@@ -157,6 +157,7 @@ sum-plus = { $base } plus { $count }
 sum-minus = { $base } minus { $count }
 mixed = { $whole } { $rest }
 actor-chair = the { $chair }
+actor-chairs-deputy = the { $chair }’s { $alternate }
 actor-vice-chair = the vice-chair
 actor-alternate-chair = an alternate chair
 actor-member = a member

@@ -38,3 +38,14 @@ interest-after-decision = { $who } declared an interest after taking part in thi
 appoint-present = They take part from the next item
     .done = They’re marked as present.
     .not-yet = They can’t be marked as a member at this meeting.
+title-ratify-several = Ratify these
+submit-ratify-several = Ratify these
+ratify-several = Which were ratified without a count?
+    .hint = Any that is confidential or disputed, or has an interest or a proxy vote, is recorded under its own item.
+ratify-several-done = { $count ->
+        [one] 1 decision
+       *[other] { $count } decisions
+    } recorded as ratified.
+    .unconfirmed = A second person will be asked to confirm that.
+    .stopped = The next can’t be recorded yet. Its own screen shows what is needed.
+finding-ratify-none-ticked = Choose at least one decision

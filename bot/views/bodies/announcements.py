@@ -248,7 +248,7 @@ def _render_declare(data: Data, words: Words) -> Block:
 @renders("appointment-over")
 def appointment_over(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell someone when their appointment ends, and which of their votes still count."""
-    title = words.say("told-left", day=_format_day(data, "since", words))
+    title = words.say("told-left.past" if data.get("has_left") else "told-left", day=_format_change_day(data, words))
     lines = [
         words.say("colon", label=get_body_name(data), said=_get_role(data, words)),
         _add_whom_to_tell(words.say("told-left.next"), data, words),
@@ -275,10 +275,12 @@ def seat_follows(_brief: DecisionBrief | None, data: Data, words: Words) -> Mess
 @renders("members-changed")
 def members_changed(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Announce an appointment or a departure in the channel."""
-    key = "changed-leaves" if data.get("ended") else "changed-takes"
+    key = "changed-takes"
+    if data.get("ended"):
+        key = "changed-leaves.past" if data.get("has_left") else "changed-leaves"
     facts = {"who": _mention(data, "person"), "place": _get_role(data, words)}
     by_email = [words.say("changed-by-email", who=facts["who"])] if data.get("by_email") else []
-    lines = [words.say(key, day=_format_day(data, "since", words), **facts), *by_email]
+    lines = [words.say(key, day=_format_change_day(data, words), **facts), *by_email]
     if data.get("counts_as"):
         lines.append(words.say("two-roles-counts", who=facts["who"], role=own(text_of(data, "counts_as"), 100)))
     if data.get("has_choice"):
@@ -304,6 +306,11 @@ def get_body_name(data: Data) -> str:
 
 def _get_role(data: Data, words: Words) -> str:
     return own(text_of(data, "title"), 150) or office_title(text_of(data, "place"), words)
+
+
+def _format_change_day(data: Data, words: Words) -> str:
+    """Give a leaver's last day. An appointment has only `since`, and so has a departure queued before 0.9.0."""
+    return _format_day(data, "last_day" if data.get("last_day") else "since", words)
 
 
 def _format_day(data: Data, name: str, words: Words) -> str:

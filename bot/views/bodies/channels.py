@@ -102,6 +102,7 @@ def message_alert(_brief: DecisionBrief | None, data: Data, words: Words) -> Mes
     """Tell the officers that a message is delayed or undeliverable, with what to do and the incident number."""
     to, code = text_of(data, "to"), text_of(data, "code")
     key = "recall-alert" if data.get("is_recall") else "message-alert"
+    key = "exposed-alert" if data.get("is_exposed") else key
     is_late = code == LATE and not data.get("is_recall")
     who = words.say("message-alert-channel") if to[:1] in ("C", "G", "") else person(to)
     lines = [words.say("message-alert-late" if is_late else key, body=get_body_name(data), who=who)]

@@ -77,6 +77,9 @@ def describe_place(place: Place, zone: str, words: Words) -> str:
 def describe_remains(remains: Remains, zone: str, words: Words) -> list[str]:
     """Say what the erasure leaves in the database."""
     lines = []
+    if (searchers := remains.searchers) is not None:
+        names = words.listing(own(name, NAME) for name in searchers)
+        lines.append(f"{words.say('erase-unsearched', searchers=names, searchers_count=len(searchers))}.")
     if remains.log_entries:
         days = list(dict.fromkeys(words.date(at, zone) for at in remains.log_entries))
         listed = ", ".join(days[:MAX_DAYS]) + ("…" if days[MAX_DAYS:] else "")

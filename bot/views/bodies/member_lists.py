@@ -23,6 +23,7 @@ from bot.services.imports.rosters import (
     OUTSIDE,
     PAGE_LENGTH,
     ROLES_UNFIT,
+    TITLE,
     Doubt,
     Entry,
     Listed,
@@ -37,6 +38,7 @@ from bot.views.components import form
 from bot.views.components.blocks import (
     BLOCKS_IN_MODAL,
     LABEL,
+    OPTIONS,
     Block,
     actions,
     button,
@@ -46,6 +48,7 @@ from bot.views.components.blocks import (
     plain,
     rich,
     section,
+    select_menu,
 )
 from bot.views.components.form import Field
 from storage.facts import PlaceKind
@@ -66,6 +69,8 @@ _MAX_SKIPPED = 200
 _MAX_SMALL_PRINT = 2000
 
 ORGANISATIONS = "organisations"
+RETITLE = "setup.retitle"
+_MAX_TITLE = 100
 _GROUP = 10
 """The most checkboxes that Slack shows in one field."""
 
@@ -131,6 +136,10 @@ def listed(draft: str, roster: Roster, terms: Terms, words: Words) -> Block:
     for doubt in roster.questions[:BLOCKS_IN_MODAL]:
         if roster.own_roles and doubt.about in QUESTIONS:
             blocks += render_question(doubt, terms, words)
+        elif doubt.about == TITLE:
+            name = {"name": own(roster.retitlable[doubt.at], 100)}
+            field = form.question(doubt.field, "list-title", words, optional=True, own=name)
+            blocks.append(form.typed(field, entered=doubt.answer or "", most=_MAX_TITLE))
         else:
             blocks.append(_render_question(doubt, words.finding(doubt.finding, terms), roster, titles, words))
     # These come before the table, because the end of a long form is cut off.
@@ -142,7 +151,7 @@ def listed(draft: str, roster: Roster, terms: Terms, words: Words) -> Block:
         blocks.append(context(words.say("list-new-roles-hint")))
     buttons = [button("setup.to.people", words.say("button-setup-list"), draft)]
     buttons += [button("setup.to.voters", words.say("button-setup-voters"), draft)] if roster.listed else []
-    blocks.append(actions("back", *buttons))
+    blocks.append(actions("back", *buttons, _offer_retitling(roster, words)))
     if roster.entries and not roster.is_empty:
         blocks.append(header(words.say("setup-list-understood")))
         blocks += _render_table(_list_rows(roster, titles, words))
@@ -155,6 +164,12 @@ def listed(draft: str, roster: Roster, terms: Terms, words: Words) -> Block:
         about=draft,
         rest=words.say("review-cut"),
     )
+
+
+def _offer_retitling(roster: Roster, words: Words) -> Block | None:
+    asked = {doubt.at for doubt in roster.questions if doubt.about == TITLE}
+    people = [button(RETITLE, own(name, LABEL), at) for at, name in roster.retitlable.items() if at not in asked]
+    return select_menu(words.say("list-retitle"), *people[:OPTIONS]) if people else None
 
 
 def _introduce(roster: Roster, words: Words) -> str:

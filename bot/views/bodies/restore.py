@@ -10,7 +10,7 @@ from typing import Any
 from bot.rules.facts.record import Ruling
 from bot.services.briefs.decision import DecisionBrief
 from bot.services.checks.visibility import WITHHELD
-from bot.services.restore.acceptance import Business, LossQuestions, name_bar_field
+from bot.services.restore.acceptance import Business, LossQuestions, name_bar_field, name_kept_field
 from bot.services.restore.holds import Pause
 from bot.services.restore.lost_changes import VOTES
 from bot.text import HOME_ZONE, Words, one_line, own, person, strong
@@ -187,6 +187,7 @@ def render_questions(asked: LossQuestions, entered: Mapping[str, Sequence[str]],
         blocks.append(
             form.typed(question("reason", "accept-reason", words), entered=",".join(entered.get("reason", ())))
         )
+    blocks += _ask_what_was_kept(asked, entered, words)
     blocks += [*ask("withdrawn", asked.to_withdraw), *ask("changed", asked.to_doubt)]
     checked = [("yes", words.say("accept-checked-yes"), "")]
     blocks.append(
@@ -194,6 +195,17 @@ def render_questions(asked: LossQuestions, entered: Mapping[str, Sequence[str]],
     )
     title, submit, close = map(words.say, ("title-accept-loss", "button-accept-loss", "close-form"))
     return form.modal("record.accept", title, blocks, submit=submit, close=close, about=asked.body)
+
+
+def _ask_what_was_kept(asked: LossQuestions, entered: Mapping[str, Sequence[str]], words: Words) -> list[Block]:
+    """Ask about each person. Business that is still public is offered once it has been chosen as confidential."""
+    hidden = (business for business in asked.to_hide if business.id in entered.get("hidden", ()))
+    choices = [(business.id, _name(business, asked.zone, words)) for business in (*hidden, *asked.in_confidence)]
+    fields = (
+        form.Field(name=name_kept_field(person), label=words.say("accept-kept", who=own(name, 60)), optional=True)
+        for person, name in asked.kept_out.names.items()
+    )
+    return [form.several(field, choices, entered=entered.get(field.name, ())) for field in fields if choices]
 
 
 def _name(business: Business, zone: str, words: Words) -> str:

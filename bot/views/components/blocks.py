@@ -35,6 +35,7 @@ INPUT_LABEL = 2000
 HINT = 2000
 OPTIONS = 100
 OVERFLOW_OPTIONS = 5
+MAX_UNSEARCHED_OPTIONS = 10
 CONFIRM_TITLE, CONFIRM_TEXT, CONFIRM_WORD = 100, 300, 30
 
 _PARTIAL_MARKUP = re.compile(r"(&[a-z]*|<[^>]*)$")
@@ -220,12 +221,7 @@ def menu(*buttons: Block | None) -> Block | None:
 
 def select_menu(label: str, *buttons: Block | None) -> Block:
     """Like `menu`, but as a labelled select, which has room for more buttons."""
-    return {
-        "type": "static_select",
-        "action_id": MENU,
-        "placeholder": plain(label, LABEL),
-        "options": _as_options(buttons),
-    }
+    return {**select(MENU, _as_options(buttons)), "placeholder": plain(label, LABEL)}
 
 
 def more_menu(label: str, *buttons: Block | None) -> Block | None:
@@ -233,7 +229,19 @@ def more_menu(label: str, *buttons: Block | None) -> Block | None:
     return menu(*buttons) if len(_as_options(buttons)) <= OVERFLOW_OPTIONS else select_menu(label, *buttons)
 
 
-def group_options(options: Sequence[Block]) -> Block:
+def select(action_id: str, options: Sequence[Block], *, is_multiple: bool = False) -> Block:
+    """Return a select. A long one asks for a search box, unless it is a multi-select, which has no such setting."""
+    element: Block = {
+        "type": "multi_static_select" if is_multiple else "static_select",
+        "action_id": action_id,
+        **_group_options(options),
+    }
+    if not is_multiple and len(options) > MAX_UNSEARCHED_OPTIONS:
+        element["show_search_input"] = True
+    return element
+
+
+def _group_options(options: Sequence[Block]) -> Block:
     """Return a select's options. A list that is too long for Slack is split into groups, each named by its first."""
     if len(options) <= OPTIONS:
         return {"options": options}

@@ -7,6 +7,7 @@ from bot.rules.terms.parts import Terms
 from bot.services.briefs.absences import VoteCover
 from bot.services.meetings.apologies import Absent
 from bot.services.participants.proxy_instructions import Lodging
+from bot.services.results.voters import Voter
 from bot.text import Words, body_words, own, person
 from bot.views.components.blocks import Block, asking_first, button, row_button, section
 from storage.facts import Mandate, OfferState
@@ -104,6 +105,22 @@ def describe_cover(mandate: Mandate | VoteCover, terms: Terms, names: Mapping[st
     kind = "named" if isinstance(mandate, Mandate) and mandate.only_when_away else mandate.kind.value
     line = words.say(f"acting-given-{kind}", who=name, **body_words(terms))
     return line if mandate.state is OfferState.ACCEPTED else words.say("acting-not-accepted", line=line)
+
+
+def describe_reserve(key: str, voter: Voter, names: Mapping[str, str], words: Words) -> str:
+    """Say that a member's deputy votes for them, and who holds their proxy in reserve."""
+    people = {"member": voter.member, "deputy": voter.deputy, "holder": voter.reserve}
+    named = {role: own(names.get(ident, ""), MAX_NAME_LENGTH) or person(ident) for role, ident in people.items()}
+    return words.say(key, **named)
+
+
+def describe_meeting_reserve(absent: Absent | None, names: Mapping[str, str], words: Words) -> str:
+    """Tell an absent member who votes for them at a meeting. It is empty unless they have a proxy in reserve."""
+    if absent is None or absent.voter is None:
+        return ""
+    return describe_reserve(
+        "reserve-meeting.rest" if absent.has_votes else "reserve-meeting", absent.voter, names, words
+    )
 
 
 def drop_renewals(mandates: Sequence[Mandate]) -> list[Mandate]:

@@ -25,13 +25,13 @@ from bot.views.components.blocks import (
     context,
     cut_at_break,
     get_options,
-    group_options,
     header,
     in_pieces,
     paragraph,
     plain,
     rich,
     section,
+    select,
     spaced,
 )
 
@@ -162,7 +162,7 @@ def chosen(
 ) -> Block:
     """Render a single select from (value, label) pairs. With `at_once`, Slack sends each change immediately."""
     options = _build_options(choices, most)
-    element: Block = {"type": "static_select", "action_id": _get_action_id(field), **group_options(options)}
+    element = select(_get_action_id(field), options)
     _preselect(element, options, entered)
     return _build_input(field, element, at_once=at_once)
 
@@ -172,7 +172,7 @@ def several(
 ) -> Block:
     """Render a multi-select from (value, label) pairs. Preselect `entered`, or everything if `all_` is set."""
     options = _build_options(choices)
-    element: Block = {"type": "multi_static_select", "action_id": _get_action_id(field), **group_options(options)}
+    element = select(_get_action_id(field), options, is_multiple=True)
     if initial := [option for option in options if all_ or option["value"] in entered]:
         element["initial_options"] = initial
     return _build_input(field, element)

@@ -1,7 +1,7 @@
 """The forms that open on top of "Run meeting", and the messages that send someone back to it."""
 
 from collections.abc import Mapping, Sequence
-from itertools import takewhile
+from itertools import batched, takewhile
 from typing import Any
 from zoneinfo import ZoneInfo
 
@@ -15,8 +15,12 @@ from bot.services.briefs.meeting import MeetingBrief
 from bot.services.checks.fields import ITEM_TITLE_LIMIT, REASON_LIMIT
 from bot.services.console.changing_motions import EnteredMotion
 from bot.services.console.commands import can_undo_deferral
+from bot.services.console.screen import Console
 from bot.services.decisions.budgets import sum_written
 from bot.services.meetings.running import can_reopen
+from bot.services.participants.kept_out import (
+    KeptOutChoices,
+)
 from bot.text import Words, body_words, own, person, plainly, strong, title_of
 from bot.views.components import form
 from bot.views.components.blocks import (
@@ -37,15 +41,17 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.fields import carrier
 from bot.views.components.form import Field, question
+from bot.views.components.kept_out import ask_who_is_kept_out
 from bot.views.components.message_parts import Data, renders, text_of
 from bot.views.console.motions import SLACK
 from bot.views.console.parts import MAX_QUOTED, render_quote
 from bot.views.console.screen import number_item
+from bot.views.decisions.layout import join_facts
 from bot.views.meetings.confidentiality import mark
 from bot.views.meetings.forms import AMOUNT, TEXT, list_way_choices
 from bot.views.meetings.interests import list_what_happened
-from bot.views.meetings.items import cite_item, item_line, recalled, render_numbered
-from bot.views.meetings.notice import render_message
+from bot.views.meetings.items import TITLE, cite_item, item_line, recalled, render_numbered
+from bot.views.meetings.notice import render_message, which
 from bot.views.meetings.pages import waiting
 from bot.views.people.interests import MAX_NATURE_LENGTH
 from storage.facts import Decision, ItemConflict, ItemKind, ItemState, StandingItem
@@ -58,6 +64,8 @@ WHEN, BEFORE = "when", "before"
 CHANGE = "console.change-interest"
 NONE = "none"
 _MAX_RECORDED = 5
+MAX_BOXES = 10
+"""The most checkboxes that Slack shows in one field."""
 _DECLARABLE = ("matter", "ratification")
 
 CHANGE_CALLBACK = "console.change"
@@ -379,7 +387,7 @@ def _offer_removal(entry: EnteredMotion, brief: MeetingBrief, words: Words) -> l
     return [*notes, actions("remove", remove), *moving, context(words.say("slip-unsent"))]
 
 
-def render_missing_item(brief: MeetingBrief, words: Words) -> Block:
+def render_missing_item(brief: MeetingBrief, words: Words, kept_out: KeptOutChoices) -> Block:
     """Ask for an item's title and place. At first it follows the rest of the public business."""
     main = map_main_items(brief.labels)
     items = [entry for _, entry in brief.agenda if entry.item.id in main]
@@ -390,7 +398,8 @@ def render_missing_item(brief: MeetingBrief, words: Words) -> Block:
     fields = [
         _ask_title(words),
         form.chosen(question("after", "write-up-after", words), places, entered=last),
-        form.typed(question("confidential", "open-confidential", words, optional=True), most=REASON_LIMIT),
+        form.typed(question("confidential", "item-public-title", words, optional=True), most=REASON_LIMIT),
+        *ask_who_is_kept_out(kept_out, words),
     ]
     return form.sheet("console.add-item", "item", fields, words, about=brief.meeting.id)
 
@@ -423,8 +432,38 @@ def render_close_request(brief: MeetingBrief, data: Data, words: Words) -> Messa
     return render_message(brief, words, words.say("title-close-vote"), [request], [run])
 
 
+@renders("hidden-item-request")
+def render_hidden_item_request(brief: MeetingBrief, data: Data, words: Words) -> Message:
+    """Ask for the outcome of the items that are kept from the person who tried to close the meeting."""
+    if brief.sitting.state != "sitting":
+        return render_message(brief, words, words.say("hidden-item-request.closed"))
+    request = words.say("hidden-item-request.how", who=person(text_of(data, "by")))
+    run = primary(button("meeting.run", words.say("button-run"), brief.meeting.id))
+    return render_message(brief, words, words.say("hidden-item-request"), [request], [run])
+
+
 @renders("notes-unsaved")
 def render_unsaved_warning(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Say that a draft of notes could not be saved. Its words stay out of the outbox, as they may be confidential."""
     run = button("meeting.run", words.say("button-run"), brief.meeting.id)
     return render_message(brief, words, words.say("notes-unsaved-title"), [words.say("notes-unsaved-how")], [run])
+
+
+def render_ratifying_several(console: Console, words: Words) -> Block:
+    """Render a box for each decision that can be ratified without a count. None is ticked."""
+    brief = console.meeting
+    words = words.in_currency(brief.terms.currency)
+    choices = [
+        (
+            entry.item.id,
+            own(about.title, TITLE),
+            join_facts(words.money(about.amount_pence) if about.amount_pence else "", about.ref),
+        )
+        for entry in brief.items
+        if entry.item.id in console.ratifiable and (about := entry.about)
+    ]
+    blocks = [which(brief, words)]
+    for number, group in enumerate(batched(choices, MAX_BOXES, strict=False)):
+        field = question(f"items.{number}" if number else "items", "ratify-several", words, optional=True)
+        blocks.append(form.ticked(field, group))
+    return form.sheet("console.ratify-several", "ratify-several", blocks, words, about=brief.meeting.id)

@@ -472,6 +472,8 @@ def render_ratification(console: Console, entered: Entered, words: Words) -> Mid
     obstacle = _explain_no_consensus(console, words)
     ways = ("vote", "refused") if obstacle else ("consensus", "vote", "refused")
     choices = list_choices("console-ratify", ways if can_ratify else ("refused",), words)
+    if decision.rescinds:
+        choices[-1] = (*choices[-1][:2], words.say("rescission-refusal"))
     blocks = [
         render_quote(decision.text),
         section(lead, words.say("ratification-declined") if item.is_declined else ""),
@@ -486,7 +488,13 @@ def render_ratification(console: Console, entered: Entered, words: Words) -> Mid
         (obstacle or proxies) if answer not in ("vote", "refused") else "",
     ]
     explain = button("decision.explain", words.say("button-how-decided"), decision.id)
-    return Middle(blocks=blocks, submit="console-record-outcome", buttons=[explain], details=details)
+    buttons = [*offer_ratifying_several(console, words), explain] if item.item.id in console.ratifiable else [explain]
+    return Middle(blocks=blocks, submit="console-record-outcome", buttons=buttons, details=details)
+
+
+def offer_ratifying_several(console: Console, words: Words) -> list[Block]:
+    several = button("console.ratify-several", words.say("title-ratify-several"), console.meeting.meeting.id)
+    return [several] if console.ratifiable else []
 
 
 def _explain_no_consensus(console: Console, words: Words) -> str:

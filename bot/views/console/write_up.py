@@ -120,6 +120,7 @@ def _render_controls(console: Console, entered: Entered, words: Words) -> Block:
         f"{LONG_MENU}{entered.request}",
         button("meeting.attendance", words.say("title-attendance"), meeting),
         button("console.notes", words.say("button-notes-minutes"), meeting),
+        *steps.offer_ratifying_several(console, words),
         more_menu(
             words.say("details-more"),
             button("console.add-item", words.say("submit-item"), meeting),
@@ -291,7 +292,7 @@ def render_closing(console: Console, unfinished: Unfinished, words: Words, notic
         *render_ties(brief, words),
         *render_unput_motions(brief, console.unput_motions, words),
         *render_unrecorded_elections(brief, words),
-        *ask_about_untouched(unfinished.untouched, words),
+        *ask_about_untouched(unfinished, brief, words),
         *ask_about_parts("closing-parts", console.untouched_parts, brief, words),
         *_describe_formal(unfinished, brief, words),
         *_ask_about_order(console, words),
@@ -306,7 +307,8 @@ def _describe_formal(unfinished: Unfinished, brief: MeetingBrief, words: Words) 
     """Say how the formal items that have nothing entered will be minuted."""
     formal = set(unfinished.formal)
     declarations = formal & {entry.item.id for entry in brief.items if entry.item.kind is ItemKind.DECLARATIONS}
-    blocks = list_items("write-up-formal", formal - declarations, brief, words)
+    blocks = list_items("write-up-formal", formal.difference(declarations, unfinished.kept_out), brief, words)
+    blocks += list_items("closing-no-outcome", unfinished.kept_out, brief, words)
     has_note = any(entry.item.note for entry in brief.items if declarations & {entry.item.id, entry.item.heading})
     is_minuted = any(entry.item.id in declarations and not is_unused_addition(entry, brief) for entry in brief.items)
     if is_minuted and not has_note and not any(entry.interests for entry in brief.items):

@@ -102,6 +102,11 @@ def needed(brief: DecisionBrief, words: Words) -> Block:
     return about(brief, "decision.needed", words.say("button-details"), words)
 
 
+def name_reading(brief: DecisionBrief, words: Words) -> str:
+    """Return the label of a button that opens a confidential proposal, for someone who may have to answer it."""
+    return words.say("button-read-and-respond" if brief.consenting else "button-read-and-vote")
+
+
 def explain(brief: DecisionBrief, words: Words) -> Block:
     """Render a row containing only the "How this was decided" button."""
     return actions("explain", how_decided(brief, words))

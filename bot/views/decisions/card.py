@@ -119,7 +119,7 @@ def render_notice(
 def summarise(brief: DecisionBrief, words: Words, lead: str, *facts: str) -> str:
     """Write a notification: the task or outcome, the title, then the other facts. It omits anything confidential."""
     if brief.decision.confidential is None:
-        subject = ", ".join([format_title(brief, words), *_list_cost(brief, words)])
+        subject = ", ".join([format_title(brief, words), *list_cost(brief, words)])
     else:
         subject = brief.decision.ref
     sentences = [words.say("colon", label=lead.rstrip("."), said=subject), *facts]
@@ -148,10 +148,10 @@ def list_status_facts(brief: DecisionBrief, words: Words) -> list[str]:
     is_at_meeting = (
         brief.decision.closes_at is None and brief.decision.channel == "meeting" and not brief.is_being_recorded
     )
-    return [*([words.say("card-members-present")] if is_at_meeting else []), *_list_cost(brief, words)]
+    return [*([words.say("card-members-present")] if is_at_meeting else []), *list_cost(brief, words)]
 
 
-def _list_cost(brief: DecisionBrief, words: Words) -> list[str]:
+def list_cost(brief: DecisionBrief, words: Words) -> list[str]:
     words = words.in_currency(brief.terms.currency)
     return [words.money(brief.amount_pence)] if brief.amount_pence else []
 
@@ -235,7 +235,7 @@ def list_votes_needed(brief: DecisionBrief, words: Words) -> list[str]:
 
 
 def _describe_missing_office(brief: DecisionBrief, office: str, state: str, stage: str, words: Words) -> str:
-    who = name_office(brief, office, words)
+    who = name_office(brief, office, words, as_deputy=state == "office")
     if state == "stand-in" and brief.stand_in is not None:
         who = by_names(brief, [brief.stand_in.person], words)
     return words.say(f"card-quorum-{state}", who=who, stage=stage, **body_words(brief.terms))
@@ -276,12 +276,17 @@ def _find_office_state(brief: DecisionBrief, office: str) -> str:
     return "barred" if stand_in is None else "no-stand-in"
 
 
-def name_office(brief: DecisionBrief, office: str, words: Words) -> str:
-    """Name the chair by the committee's word for it, and any other officer by name."""
+def name_office(brief: DecisionBrief, office: str, words: Words, *, as_deputy: bool = True) -> str:
+    """Name the chair by the committee's word for it, and any other officer by name. A deputy is named as one."""
+    seats, own_words = list_office_seats(brief, office), body_words(brief.terms)
+    deputised = {seat.seat for seat in brief.seats if as_deputy and seat.by_deputy}
     if office == "chair":
-        return words.say("actor-chair", **body_words(brief.terms))
-    names = (holder_of(brief.terms, seat, words) for seat in list_office_seats(brief, office))
-    return words.listing(names, of_choices=True)
+        is_deputy = bool(seats) and deputised.issuperset(seats)
+        return words.say("actor-chairs-deputy" if is_deputy else "actor-chair", **own_words)
+    names = {seat: holder_of(brief.terms, seat, words) for seat in seats}
+    for seat in deputised.intersection(seats):
+        names[seat] = words.say("quorum-short-office-sent", offices=names[seat], **own_words)
+    return words.listing(names.values(), of_choices=True)
 
 
 def offer_comment(brief: DecisionBrief, words: Words) -> list[Block]:

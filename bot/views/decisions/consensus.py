@@ -32,7 +32,10 @@ def to_answer(brief: DecisionBrief, words: Words) -> list[Block]:
     """Render an open vote's two rows of buttons. The first is left out until voting opens.
 
     A private copy offers only what its reader can do. A deputy who can't vote yet keeps the buttons, which say why.
+    The channel can't read a confidential proposal, so its one button leads to Details.
     """
+    if brief.reader is None and brief.decision.confidential is not None:
+        return [actions("read", buttons.about(brief, "decision.needed", buttons.name_reading(brief, words), words))]
     reader, details = brief.reader, buttons.needed(brief, words)
     seats = {*reader.seats, *reader.acting_for} if reader is not None and reader.not_yet is None else None
     if seats is not None and brief.terms.voters.isdisjoint(seats):
@@ -210,14 +213,15 @@ def can_start_again(brief: DecisionBrief) -> bool:
     if reader is None or not brief.terms.channels[Channel.REMOTE].allowed:
         return False
     is_opener = reader.person.id == brief.decision.opened_by and not reader.is_former_opener
-    return reader.is_chair or (is_opener and brief.decision.channel == "remote")
+    return reader.is_chair or reader.starts_for_chair or (is_opener and brief.decision.channel == "remote")
 
 
 def to_open_again(brief: DecisionBrief, words: Words) -> list[Block]:
     """Return the button that reopens a disputed or failed decision, if the reader may do that.
 
     The reader must be the chair or have started the original vote between meetings. After downtime it is offered
-    whatever the result, and also to a secretary who may start votes.
+    whatever the result, and also to a secretary who may start votes. If a rescission was not ratified, the new vote is
+    on the decision that it stopped.
     """
     reader, outcome = brief.reader, brief.outcome
     rule, was_down = brief.terms.channels[Channel.REMOTE], brief.periods.downtime_minutes and not brief.ratification
@@ -227,9 +231,12 @@ def to_open_again(brief: DecisionBrief, words: Words) -> list[Block]:
         return []
     if brief.dispute is not None and brief.dispute.again:
         return []
+    again = buttons.about(brief, "decision.again", words.say("button-again"), words)
+    if outcome.result is Result.NOT_RATIFIED and brief.decision.rescinds and (original := brief.in_place_of):
+        return [] if original.is_put_again else [actions("again", {**again, "value": original.id})]
     if not (was_down or in_dispute(brief)) and (outcome.waiting_for or outcome.result not in IN_VAIN):
         return []
-    return [actions("again", buttons.about(brief, "decision.again", words.say("button-again"), words))]
+    return [actions("again", again)]
 
 
 def to_next_agenda(brief: DecisionBrief, words: Words) -> list[Block]:
@@ -243,6 +250,8 @@ def to_next_agenda(brief: DecisionBrief, words: Words) -> list[Block]:
     if not is_over or brief.periods.sent_above or brief.approvals or in_dispute(brief):
         return []
     offices = reader is not None and (reader.is_chair or reader.is_secretariat or reader.attendee is not None)
-    if reader is not None and (reader.has_no_role or not (offices or reader.seats or reader.acting_for)):
+    if reader is not None and (
+        reader.has_no_role or not (offices or reader.seats or reader.acting_for or reader.starts_for_chair)
+    ):
         return []
     return [actions("next-agenda", buttons.about(brief, "agenda.bring", words.say("button-next-agenda"), words))]

@@ -98,6 +98,13 @@ def get_cost(brief: DecisionBrief, words: Words) -> str:
     return words.money(brief.amount_pence) if brief.amount_pence else ""
 
 
+def name_with_cost(brief: DecisionBrief, ref: str, pence: int | None, words: Words) -> str:
+    """Name another of the committee's decisions by its reference, with its cost if that can be shown."""
+    if not pence:
+        return ref
+    return words.say("ref-with-cost", ref=ref, amount=words.in_currency(brief.terms.currency).money(pence))
+
+
 def get_first_name(brief: DecisionBrief, who: str) -> str:
     """Return how to refer to someone whom the screen has already named in full."""
     names = own(brief.names.get(who, ""), MAX_NAME).split()

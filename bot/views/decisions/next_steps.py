@@ -8,9 +8,9 @@ from bot.services.briefs.decision import DecisionBrief
 from bot.services.results.status import RECEIPTS, DecisionStatus, MayAct, State, derive_status
 from bot.services.shared_writes.ruling_requests import Answered
 from bot.terms.interview.terms import list_left_to_people
-from bot.text import Words, body_words, holder_of, strong
+from bot.text import Words, body_words, holder_of, own, strong
 from bot.views.decisions.confirming import choose_refusal_key, describe_answers, is_about_cost, quote_rule
-from bot.views.decisions.layout import by_names, get_committee_word, presiding
+from bot.views.decisions.layout import MAX_TITLE, by_names, get_committee_word, name_with_cost, presiding
 from bot.views.decisions.status import (
     choose_casting_key,
     describe_hold,
@@ -57,6 +57,8 @@ class NextSteps:
             return self.words.say("not-ratified-what")
         if status.allows_action:
             return self._allow("yes" if involves_spending(self.brief) else "no")
+        if self.describe_revival() and self.brief.amount_pence and self.brief.decision.confidential is None:
+            return self.words.say("hold-stop-amount", amount=self._format_money(self.brief.amount_pence))
         return describe_hold(status, self.words)
 
     def get_payment_instruction(self) -> str:
@@ -78,22 +80,37 @@ class NextSteps:
         return self.words.say("provisional-until" if day else "provisional", money=money, date=day)
 
     def _describe_rescission(self, status: DecisionStatus) -> str:
-        """Say what has become of the earlier decision. A rescission itself never lets anything start."""
+        """Say what has become of the earlier decision. It stays stopped, whatever a meeting says of the rescission."""
         earlier, words = self.brief.in_place_of, self.words
-        if earlier is None or not earlier.halted or status.state is State.REPLACED:
+        if earlier is None or not earlier.halted or earlier.is_put_again or status.state is State.REPLACED:
             return ""
+        is_public = self.brief.decision.confidential is None  # An instruction is shown outside the window.
         if status.state is State.NOT_RATIFIED:
-            return words.say("rescission-not-ratified", ref=earlier.ref)
+            title = words.say("quoted", text=own(earlier.title, MAX_TITLE))
+            return words.say("rescission-stays-stopped", decision=title if is_public else earlier.ref)
         if self.outcome.result is not Result.CARRIED:
             return ""
         if not status.allows_action:
             return words.say("rescission-in-doubt", ref=earlier.ref)
-        if self.brief.ratifying.is_unannounced:
-            return words.say("rescission-provisional", ref=earlier.ref)
         if not self.outcome.waiting_for:
             return words.say("rescission-final", ref=earlier.ref)
-        day = self._get_ratification_day()
-        return words.say("rescission-provisional-until" if day else "rescission-provisional", ref=earlier.ref, date=day)
+        stop = words.say("rescission-stop", ref=earlier.ref)
+        if is_public and earlier.amount_pence:
+            stop = words.say("hold-stop-amount", amount=self._format_money(earlier.amount_pence))
+        day, money = self._get_ratification_day(), "yes" if is_public and earlier.is_spending else "no"
+        asked = words.say("rescission-to-ratify-on" if day else "rescission-to-ratify", date=day)
+        return " ".join((stop, asked, words.say("rescission-if-refused", money=money)))
+
+    def describe_revival(self) -> str:
+        """Say that the earlier decision applies because the signatory refused its replacement, or return ""."""
+        earlier = self.brief.in_place_of
+        if earlier is None or not earlier.in_force or self.status.state not in (State.DECLINED, State.VETOED):
+            return ""
+        name = name_with_cost(self.brief, earlier.ref, earlier.amount_pence, self.words)
+        return self.words.say("earlier-applies", decision=name)
+
+    def _format_money(self, pence: int) -> str:
+        return self.words.in_currency(self.brief.terms.currency).money(pence)
 
     def list_remarks(self) -> list[str]:
         """List any objections, and what becomes of a proposal that was not carried."""
@@ -108,7 +125,9 @@ class NextSteps:
             remarks.append(nobody_signs(brief, words))
             remarks.append(left_to_above(brief, self.outcome, words) or self._describe_ending())
             earlier = brief.in_place_of
-            if earlier is not None and earlier.in_force and not self.outcome.waiting_for:
+            if revival := self.describe_revival():
+                remarks.append(revival)
+            elif earlier is not None and earlier.in_force and not self.outcome.waiting_for:
                 remarks.append(words.say("next-earlier-stands", ref=earlier.ref))
         return [remark for remark in remarks if remark]
 

@@ -30,6 +30,7 @@ from bot.views.components import form, pages
 from bot.views.components.blocks import LABEL, Block, actions, button, context, divider, row_button, section
 from bot.views.components.fields import WHICH, bank_holiday, twice, which_of
 from bot.views.components.form import MAX_FIELDS, MORE, Field, question, render_committee
+from bot.views.components.kept_out import ask_who_is_kept_out
 from bot.views.components.labels import name_callers
 from bot.views.decisions import funding, wording
 from bot.views.decisions.majorities import label_class
@@ -513,6 +514,7 @@ def _render_extra_fields(brief: OpeningBrief, channel: Channel, values: Values, 
     extras = [
         _render_text(question("papers", "open-papers", words, optional=True), values, PAPERS_LIMIT, lines=True),
         _render_text(question("confidential", "open-confidential", words, optional=True), values),
+        *ask_who_is_kept_out(brief.kept_out, words, values),
         *(block for _, block in wording.ask_for_translation(brief, words, values)),
         *(
             block

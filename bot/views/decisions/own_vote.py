@@ -1,10 +1,13 @@
 """The reader's own position on a decision: how they voted, and what they can still do."""
 
 from bot.rules.conduct.actors import find_casting_only
+from bot.rules.decision.rights import can_cast_free_proxy
 from bot.services.briefs.decision import DecisionBrief
 from bot.services.briefs.readers import DeputyVote, ReaderBrief
 from bot.text import Words, body_words, holder_of, own
 from bot.text.readings import is_silent_on_voters
+from bot.views.components.cover import describe_reserve
+from bot.views.decisions.interests import member_barred
 from bot.views.decisions.layout import by_names, sitting
 from bot.views.decisions.turnout import spoken_for
 from bot.views.decisions.wording import clause_of, instruction, running
@@ -14,12 +17,20 @@ ANSWERS = ("agree", "concern", "block")
 
 
 def what_you_can_do(brief: DecisionBrief, words: Words) -> list[str]:
-    """List the reader's own position: first their vote, then any proxies, rulings or signature that fall to them."""
+    """List the reader's own position, then each proxy for which they choose the vote."""
+    proxies = (describe_free_proxy(brief, proxy, words) for proxy in list_free_proxies(brief))
+    return [*list_own_position(brief, words), *proxies]
+
+
+def list_own_position(brief: DecisionBrief, words: Words) -> list[str]:
+    """List the reader's vote, then any instructed proxies, rulings or signature that fall to them."""
     reader = brief.reader
     if reader is None:
         return []
     lines = your_vote(brief, words) or [_explain_no_vote(brief, reader, words)]
-    lines += [*describe_proxies_cast(brief, words), *_describe_proxies_held(brief, reader, words)]
+    free = {proxy.grantor for proxy in list_free_proxies(brief)}
+    if instructed := [holder_of(brief.terms, seat, words) for seat in reader.proxies_held if seat not in free]:
+        lines.append(words.say("you-carry", seats=words.listing(instructed)))
     if pending := sum(conflict.asked == reader.person.id for conflict in brief.conflicts):
         lines.append(words.say("you-rule", count=pending))
     return lines + signing(brief, words)
@@ -33,18 +44,60 @@ def describe_proxies_cast(brief: DecisionBrief, words: Words) -> list[str]:
     return lines
 
 
-def _describe_proxies_held(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> list[str]:
-    """Describe the proxies that the reader has not cast. They are told to cast only those that they can cast now."""
-    free = {proxy.grantor for proxy in brief.proxies if proxy.id in brief.free_proxies and proxy.state == "accepted"}
-    due = {proxy.grantor for proxy in brief.proxies if proxy.id in dict(reader.proxies_to_cast)}
-    groups = {"you-carry": set(reader.proxies_held) - free, "you-carry-free": due}
-    if not reader.proxies_cast:
-        groups["you-hold-proxy"] = free - due
-    lines = []
-    for key, seats in groups.items():
-        if names := [holder_of(brief.terms, seat, words) for seat in reader.proxies_held if seat in seats]:
-            lines.append(words.say(key, seats=words.listing(names)))
-    return lines
+def list_free_proxies(brief: DecisionBrief) -> list[LodgedProxy]:
+    """Return the proxies in force that the reader holds with no instruction."""
+    reader = brief.reader
+    if reader is None:
+        return []
+    return [
+        proxy
+        for proxy in brief.proxies
+        if proxy.id in brief.free_proxies and proxy.state == "accepted"
+        if proxy.holder_person == reader.person.id and proxy.grantor in reader.proxies_held
+    ]
+
+
+def name_giver(brief: DecisionBrief, proxy: LodgedProxy, words: Words) -> str:
+    return own(brief.names.get(proxy.lodged_by, ""), 60) or holder_of(brief.terms, proxy.grantor, words)
+
+
+def describe_free_proxy(brief: DecisionBrief, proxy: LodgedProxy, words: Words) -> str:
+    """Say how the reader has cast a proxy, unless its member has voted instead."""
+    member = name_giver(brief, proxy, words)
+    if proxy.id in brief.chosen and not _has_giver_voted(brief, proxy):
+        return words.say("proxy-vote-cast", choice=words.say(f"choice-{brief.chosen[proxy.id][0]}"), member=member)
+    if can_cast_proxy(brief, proxy):
+        return words.say("proxy-not-cast", member=member)
+    return words.say("you-hold-proxy", seats=member)
+
+
+def can_cast_proxy(brief: DecisionBrief, proxy: LodgedProxy) -> bool:
+    """Return whether the reader can cast or change a proxy vote now. A holder in reserve can, without being asked."""
+    if brief.reader is None or explain_no_proxy_vote(brief, proxy):
+        return False
+    if brief.room is not None and brief.room.has_dispersed:  # Its holder has objected to the vote that was recorded.
+        return True
+    return proxy.id in brief.chosen or proxy.id in dict(brief.reader.proxies_to_cast + brief.reader.proxies_in_reserve)
+
+
+def _has_giver_voted(brief: DecisionBrief, proxy: LodgedProxy) -> bool:
+    return not brief.consenting and any(seat.seat == proxy.grantor and seat.answered for seat in brief.seats)
+
+
+def explain_no_proxy_vote(brief: DecisionBrief, proxy: LodgedProxy) -> str:
+    """Return the key that says why a free proxy cannot be cast, or "" if it can."""
+    if proxy.state != "accepted":
+        return "proxy-ballot-ended"
+    if _has_giver_voted(brief, proxy):
+        return "proxy-void-voted.replaced" if proxy.id in brief.chosen else "proxy-void-voted.holder"
+    if not running(brief):
+        return "cover-closed"
+    if (room := brief.room) is not None:
+        if not can_cast_free_proxy(proxy.holder, room.there, room.sent):
+            return "proxy-ballot-left" if proxy.id in brief.chosen else "proxy-ballot-absent"
+        if room.has_dispersed and not any(vote.proxy == proxy.id and vote.disowned for vote in brief.recording.votes):
+            return "proxy-ballot-meeting-over"
+    return "must-plan" if brief.needs_no_vote else ""
 
 
 def _explain_no_vote(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> str:
@@ -81,8 +134,31 @@ def your_vote(brief: DecisionBrief, words: Words) -> list[str]:
     if proxy is None or brief.consenting:
         return owes or [_explain_not_asked(brief, reader, words)]
     key = "you-lodged" if proxy.state == "accepted" else "you-lodged-asked"
-    holder = [words.say(key, who=by_names(brief, [proxy.holder_person], words))] if proxy.holder_person else []
+    held_by = describe_own_reserve(brief, words) or words.say(key, who=by_names(brief, [proxy.holder_person], words))
+    holder = [held_by] if proxy.holder_person else []
     return [*owes, *holder, words.say("you-instructed", choice=instruction(proxy.instruction, words))]
+
+
+def describe_deputising(brief: DecisionBrief, seat: str, words: Words) -> list[str]:
+    """Tell a deputy whose vote they cast, and warn them if that member has an interest."""
+    warning = [words.say("request-member-barred")] if member_barred(brief, seat) else []
+    return [words.say("request-as-deputy", seat=sitting(brief, seat, words)), *warning]
+
+
+def describe_own_reserve(brief: DecisionBrief, words: Words) -> str:
+    """Tell a member who votes for them. It is empty unless they have a proxy in reserve."""
+    reader = brief.reader
+    voter = next((voter for voter in reader.reserves if voter.member == reader.person.id), None) if reader else None
+    key = "reserve-vote" if brief.room is None else "reserve-meeting"
+    return describe_reserve(key, voter, brief.names, words) if voter else ""
+
+
+def describe_held_reserve(brief: DecisionBrief, proxy: str, words: Words) -> str:
+    """Tell the holder of a proxy that a deputy comes before them. It is empty if none does."""
+    voters = brief.reader.reserves if brief.reader else ()
+    voter = next((voter for voter in voters if voter.proxy and voter.proxy.id == proxy), None)
+    key = "reserve-vote.held" if brief.room is None else "reserve-meeting.held"
+    return describe_reserve(key, voter, brief.names, words) if voter else ""
 
 
 def explain_voteless_deputy(brief: DecisionBrief, words: Words) -> str:
@@ -151,6 +227,29 @@ def can_vote(brief: DecisionBrief) -> bool:
     return any(seat.seat in seats and not (seat.answered or seat.in_count) for seat in brief.seats)
 
 
+def needs_vote_buttons(brief: DecisionBrief) -> bool:
+    """Return whether the vote buttons are of any use. At a meeting, they tell a latecomer what to do first."""
+    reader = brief.reader
+    if reader is None or reader.owes or can_vote(brief):
+        return True
+    return brief.room is not None and reader.my_ballot is None and not reader.recused
+
+
+def is_absent(brief: DecisionBrief) -> bool:
+    """Return whether the reader is not recorded as present at a meeting that is voting now."""
+    room, reader = brief.room, brief.reader
+    if room is None or reader is None or room.has_dispersed or not running(brief):
+        return False
+    return reader.person.id not in room.there.values()
+
+
+def has_answered(brief: DecisionBrief) -> bool:
+    """Return whether the reader has voted or, at the consensus stage, responded."""
+    if brief.consenting:
+        return find_own_statement(brief) is not None
+    return brief.reader is not None and brief.reader.my_ballot is not None
+
+
 def is_vote_changeable(brief: DecisionBrief) -> bool:
     """Return whether the terms allow changing a vote, and the reader still has the role or cover that they voted in."""
     reader = brief.reader
@@ -185,6 +284,8 @@ def _explain_not_asked(brief: DecisionBrief, reader: ReaderBrief, words: Words) 
             return words.say("you-voted-for", who=by_names(brief, [seat.person], words))
     if all(spoken_for(brief, seat) for seat in reader.seats or reader.acting_for):
         return words.say("you-share-a-vote")
+    if is_absent(brief):
+        return words.say("you-are-absent")
     return words.say("you-need-not" if running(brief) else "you-did-not-vote")
 
 
@@ -197,11 +298,16 @@ def by_proxy(brief: DecisionBrief) -> frozenset[str]:
     )
 
 
+def follow_ballot(brief: DecisionBrief, ballot: str) -> str:
+    """Return the reference under which a ballot is now stored. One that counts again has a new one."""
+    return dict(brief.reader.restored).get(ballot, ballot) if brief.reader else ballot
+
+
 def since_cast(brief: DecisionBrief, ballot: str, words: Words) -> str:
     """Say that the reader's vote `ballot` has been changed or no longer counts. Return "" if it still does."""
     if brief.reader is None or not ballot:
         return ""
-    now = brief.reader.my_ballot
+    now, ballot = brief.reader.my_ballot, follow_ballot(brief, ballot)
     if now is None or (
         now[1] != ballot and now[1] in brief.recording.taken_down
     ):  # Someone else recorded the newer one.

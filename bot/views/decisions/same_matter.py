@@ -111,7 +111,11 @@ def offer_rescinding(brief: DecisionBrief, words: Words) -> list[Block]:
         return []
     is_carried = outcome.result is Result.CARRIED or Waiting.SIGNATURE in outcome.waiting_for
     has_ended = brief.dispute is not None and brief.dispute.overtaken
-    if not is_carried or has_ended or not (reader.is_chair or reader.is_secretariat or reader.seats):
+    if (
+        not is_carried
+        or has_ended
+        or not (reader.is_chair or reader.starts_for_chair or reader.is_secretariat or reader.seats)
+    ):
         return []
     return [buttons.about(brief, "decision.rescind", words.say("button-rescind"), words)]
 

@@ -52,11 +52,13 @@ _STEP_KEYS = {
 
 
 def get_headline(brief: DecisionBrief, outcome: Outcome, words: Words) -> Heading:
-    """Return the heading of a result. Only here does a casting vote say that it was the Chair's."""
+    """Return the heading of a result. Only here is a casting vote called the Chair's, or a rescission named."""
     status = derive_status(brief.decision.current_state, outcome, brief.dispute, brief.conditions)
     text = _name_state(status, words)
     if status.state is State.CASTING_VOTE:
         text = words.say(choose_casting_key("outcome-is-casting-vote", brief), **body_words(brief.terms))
+    if status.state is State.NOT_RATIFIED and status.conditions.is_rescission:
+        text = words.say("rescission-not-ratified")
     return Heading(text, _ICONS.get(status.state, "⚠️"))
 
 
@@ -79,8 +81,25 @@ def _name_state(status: DecisionStatus, words: Words) -> str:
 
 def describe_status(status: DecisionStatus, words: Words, *, in_record: bool = False) -> str:
     """Give the headline and `explain_status` as whole sentences."""
-    headline = words.say("full-stop", sentence=name_status(status, words))
+    if words.is_for_minutes and _awaits_steps(status) and status.state in NOT_FINAL:
+        # Minutes are read long after the steps have been taken.
+        decided = status.state is State.NOT_FINAL
+        key = choose_variant("outcome-is-chairs-action", is_delegated=status.conditions.is_delegated)
+        result = words.say("result-carried" if decided else key)
+        headline = words.say("standing-subject-to", result=result, steps=words.listing(_name_bars(status, words)))
+        status = replace(status, steps=())
+    else:
+        headline = words.say("full-stop", sentence=name_status(status, words))
     return " ".join((headline, *explain_status(status, words, in_record=in_record)))
+
+
+def _awaits_steps(status: DecisionStatus) -> bool:
+    return bool(status.steps) and not status.conditions.has_waiting_refusal
+
+
+def _name_bars(status: DecisionStatus, words: Words) -> list[str]:
+    steps = ("veto" if step is Waiting.SIGNATURE and status.is_veto_open else step for step in status.steps)
+    return [words.say(f"subject-to-{step}" if words.has(f"subject-to-{step}") else f"waits-{step}") for step in steps]
 
 
 def label_status(status: DecisionStatus, words: Words) -> str:
@@ -112,7 +131,12 @@ def name_steps(status: DecisionStatus, words: Words) -> list[str]:
 
 
 def describe_hold(status: DecisionStatus, words: Words) -> str:
-    """Say that no one may spend or act. Empty if they may, or if nothing has passed."""
+    """Say that no one may spend or act. Empty if they may, or if nothing has passed.
+
+    It is empty for a rescission too, where it would seem to say that the rescinded decision can go ahead.
+    """
+    if status.conditions.is_rescission:
+        return ""
     keys = {
         MayAct.STOP: "hold-stop",
         MayAct.NOT_YET: "hold-yet",
@@ -156,6 +180,9 @@ def way_out(dispute: Dispute | None, words: Words) -> str:
         return ""
     if dispute.again:
         return describe_successor(dispute, words)
+    if dispute.has_leaver:
+        way = "correction" if dispute.meeting else "refusal" if dispute.ratifiable else "vote"
+        return words.say("departure-dispute-ends", way=way)
     if dispute.meeting:
         return words.say("dispute-ends-correction")
     return words.say(
@@ -164,12 +191,18 @@ def way_out(dispute: Dispute | None, words: Words) -> str:
     )
 
 
+def minute_dispute(dispute: Dispute, words: Words) -> str:
+    """Say in minutes that a result has since been disputed, and how that can be settled."""
+    key = "minutes-departure-disputed" if dispute.has_leaver else "minutes-disputed"
+    return words.say(key, way=way_out(dispute, words))
+
+
 def describe_successor(dispute: Dispute, words: Words) -> str:
     """Say which later decision replaced or rescinded this one."""
     return words.say("rescinded-by" if dispute.rescinded else "overtaken-by", ref=dispute.again)
 
 
-def objections(brief: DecisionBrief, words: Words, *, but: str = "") -> str:
+def objections(brief: DecisionBrief, words: Words, *, but: str = "", names_leavers: bool = False) -> str:
     """Say who objects to a vote or attendance recorded for them, and the effect. Return "" if no one does.
 
     `but` is a seat whose objection the caller has already described.
@@ -183,12 +216,14 @@ def objections(brief: DecisionBrief, words: Words, *, but: str = "") -> str:
     others = replace(dispute, denials=tuple(denial for denial in dispute.denials if denial.seat != but))
     sentences = [
         _say_with_holders("votes-objected", tuple(seat for seat in seats if seat != but), brief.terms, words),
-        denied(others, brief.terms, words).strip(),
+        denied(others, brief.terms, words, names_leavers=names_leavers).strip(),
     ]
     if dispute.overtaken:
         sentences.append(describe_successor(dispute, words))
     elif dispute.refused and not dispute.stands:
         sentences += [words.say("refusal-disputed"), way_out(dispute, words)]
+    elif dispute.has_leaver and not dispute.stands:
+        sentences += [words.say("departure-disputed"), way_out(dispute, words)]
     elif not dispute.refused and not (dispute.fallen and dispute.stands):
         how = "stands" if dispute.stands else "disputed"
         subject = "claims" if dispute.seats or any(denial.claim for denial in dispute.denials) else "counts"
@@ -202,13 +237,19 @@ def name_objectors(dispute: Dispute, words: Words) -> Words:
     return replace(words, held={**words.held, **dict(dispute.deputies)})
 
 
-def denied(dispute: Dispute, terms: Terms, words: Words) -> str:
-    """Name the members who deny being present as counted, and say if the ratification falls as a result."""
+def denied(dispute: Dispute, terms: Terms, words: Words, *, names_leavers: bool = False) -> str:
+    """Name the members who deny being present as counted, note any who had left, and say if the ratification falls."""
     seats: dict[str, tuple[str, ...]] = dict.fromkeys(("counts-denied", *_DENIALS.values()), ())
     for denial in dispute.denials:
         key = _DENIALS.get(denial.kind, "counts-denied")
         seats[key] += (denial.seat,)
-    sentence = " ".join(_say_with_holders(key, group, terms, words) for key, group in seats.items() if group)
+    sentences = [_say_with_holders(key, group, terms, words) for key, group in seats.items() if group]
+    if names_leavers and dispute.leavers:
+        names = words.listing(own(name, 80) for name in dispute.leavers)
+        sentences.append(words.say("departure-counted.named", names=names, count=len(dispute.leavers)))
+    elif dispute.has_leaver:
+        sentences.append(words.say("departure-counted"))
+    sentence = " ".join(sentences)
     return f"{sentence} {words.say('ratification-fallen')}" if dispute.fallen else sentence
 
 

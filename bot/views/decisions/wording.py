@@ -138,7 +138,9 @@ def _group_missing_offices(brief: DecisionBrief, offices: tuple[str, ...], words
     instead, and otherwise "".
     """
     states = {seat.seat: "-out" for seat in brief.seats if seat.recused}
-    states |= {seat.seat: "-sent" for seat in brief.seats if seat.awaits_alternate}
+    states |= {
+        seat.seat: "-sent" for seat in brief.seats if seat.awaits_alternate or (seat.by_deputy and not seat.recused)
+    }
     by_state: dict[str, list[str]] = {}
     for office in offices:
         seats = list_office_seats(brief, office)
@@ -270,6 +272,13 @@ def kept(brief: DecisionBrief, words: Words) -> str:
         return ""
     key = "card-withheld" if brief.withheld else "card-confidential"
     return words.say(key, reason=reason_kept(brief.decision.confidential))
+
+
+def name_reason(brief: DecisionBrief, words: Words) -> str:
+    """Give the public reason for a decision's confidentiality as a label, or "" if it is not confidential."""
+    if brief.decision.confidential is None:
+        return ""
+    return words.say("colon", label=words.say("title-confidential"), said=reason_kept(brief.decision.confidential))
 
 
 def render_withheld(brief: DecisionBrief, status: str, words: Words) -> list[Block]:

@@ -5,6 +5,7 @@ from collections.abc import Mapping, Sequence
 from bot.services.briefs.decision import DecisionBrief
 from bot.services.duties.home import MAX_OVERDUE, RUNNING, CoverAsked, Deputising, HomeBrief, HomeMeeting, HomeRole
 from bot.services.duties.lists import DutyLine
+from bot.services.duties.meeting_duties import WRITE_UP
 from bot.text import Words, body_words, own, person, title_of
 from bot.views.bodies.setup import office_title
 from bot.views.components import languages
@@ -135,10 +136,15 @@ def _render_without_committee(brief: HomeBrief, words: Words) -> list[Block]:
     return [*intro, actions("start", *map(primary, set_up), settings)]
 
 
+def _is_only_to_run(line: DutyLine) -> bool:
+    """Return whether a meeting's own row says all that this task does."""
+    return line.owed.act in RUNNING and line.owed.name != WRITE_UP
+
+
 def _render_to_do(brief: HomeBrief, words: Words, *, several: bool) -> list[Block]:
     meetings = [meeting for meeting in brief.meetings if meeting.is_now]
     listed = {meeting.meeting.id for meeting in brief.meetings}
-    tasks = [line for line in brief.duties if not (line.owed.act in RUNNING and line.owed.subject in listed)]
+    tasks = [line for line in brief.duties if not (_is_only_to_run(line) and line.owed.subject in listed)]
     count = len(meetings) + len(tasks)
     if not count:
         return [header(words.say("home-to-do-none")), section(words.say("home-up-to-date"))]

@@ -48,6 +48,7 @@ from bot.views.duties.tasks import (
     render_row_button,
     waiting_for,
 )
+from bot.views.people.chairs_deputy import render_ask_button
 
 MINE, EACH, NOTE, NAME = 20, 40, 500, 150
 BECAME = ("done", "not-needed")
@@ -176,6 +177,21 @@ def said_done(_brief: object, data: Data, words: Words) -> Message | None:
         blocks.append(actions("duty", _render_undo(done, task, words)))
     text = [undone, words.say("colon", label=outcome, said=task), noted]
     return message(text, blocks, footer=own(text_of(data, "body"), NAME))
+
+
+@renders("task-waits")
+def render_waiting_task(_brief: object, data: Data, words: Words) -> Message | None:
+    """Tell the secretary that only an absent officer may do a task, and offer to find her a deputy."""
+    if not text_of(data, "name"):
+        return None
+    task, subject = _name_recorded(data, date.fromisoformat(text_of(data, "due_on")), words)
+    lines = [words.say("task-waits", who=person(text_of(data, "person")))]
+    row = []
+    if body := text_of(data, "needs_deputy"):
+        lines.append(words.say("deputy-can-be-proposed"))
+        row.append(actions("cover", render_ask_button(body, words)))
+    blocks = [render_row([task, subject, *lines], None), *row]
+    return message([lines[0], task], blocks, footer=own(text_of(data, "body"), NAME))
 
 
 def render_page(blocks: Sequence[Block], task: str, words: Words) -> Block:

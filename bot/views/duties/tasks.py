@@ -106,6 +106,7 @@ BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
     ),
     "meeting-run": (("meeting.run", "button-run"),),
     "meeting-minutes": (("minutes.show", "title-minutes"), ("minutes.send", "button-send-minutes")),
+    "write-up-item": (("correct.open", "button-correct-minutes"), ("duty.done", "button-done")),
     "minutes-approval": (("minutes.show", "title-minutes"), ("minutes.approve", "button-approve-minutes")),
     "minutes-approval-later": (("minutes.show", "title-minutes"),),
     "minutes-copies": (("minutes.copy", "button-copy-minutes"),),
@@ -143,7 +144,7 @@ _OPENING_LABELS = {
     **dict.fromkeys(("meeting-alternate", "meeting-deputy", "meeting-held", "meeting-stand-down"), "respond"),
     **dict.fromkeys(("meeting-nomination", "agree-deputy"), "respond"),
     **dict.fromkeys(("meeting-outcome", "meeting-request"), "respond"),
-    "settle-signature": "review",
+    **dict.fromkeys(("settle-signature", "write-up-item"), "review"),
     "sign": "sign",
 }
 """By act, the label of the button that opens the task. Another act's only button goes on the row itself."""

@@ -332,8 +332,6 @@ def describe_next(brief: MeetingBrief, words: Words, *, is_waiting: bool) -> str
     papers = brief.around.papers
     if papers.due is not None and papers.sent_at is None:
         sentences.append(words.say("agenda-papers-due", day=words.due(papers.due)))
-        if brief.sitting.agenda_agreed_at is None:
-            sentences.append(words.say("papers-wait"))
     return " ".join(sentences)
 
 

@@ -17,14 +17,19 @@ from bot.services.checks.fields import ITEM_TITLE_LIMIT, REASON_LIMIT
 from bot.services.console.agenda_preview import AgendaCheckBrief
 from bot.services.matters.headings import label_in_order
 from bot.services.meetings.agenda_check import (
+    DECISIONS,
     ITEM,
+    MAX_CLOSED_LINES,
     NESTED,
     PART,
-    PART_TWO_REASON,
+    PUBLIC_TITLE,
     ROW_PREFIX,
     AgendaCheck,
     LineAnswers,
-    Row,
+)
+from bot.services.meetings.agenda_questions import Row
+from bot.services.participants.kept_out import (
+    KeptOutChoices,
 )
 from bot.text import Words, cut, own
 from bot.views.components import form
@@ -43,6 +48,7 @@ from bot.views.components.blocks import (
     rich,
     section,
 )
+from bot.views.components.kept_out import ask_who_is_kept_out
 from bot.views.decisions.layout import join_facts
 from bot.views.meetings.items import TITLE, find_proposer, item_title, list_reason, listed_title
 from storage.facts import ItemKind
@@ -94,17 +100,25 @@ def add_check(
     `submit` is the message key of the form's own button, which is shown once every other page has been seen.
     """
     check = brief.check
-    chosen = {row.key: answer for row in check.rows if (answer := check.get_answer(row, answers))}
+    under = check.decisions and (check.get_decisions_answer(answers) or check.decisions.preset)
+    answers = replace(answers, chosen={**answers.chosen, DECISIONS: under}) if under else answers
+    chosen = {
+        row.key: answer for row in check.rows if not row.is_grouped and (answer := check.get_answer(row, answers))
+    }
     unanswered = [row.key for row in check.rows if row.is_asked and row.key not in chosen]
     showing = showing or next(iter(unanswered), "")
     shown = {row.key: chosen.get(row.key, row.preset) for row in check.rows}
     as_shown = replace(answers, chosen={**answers.chosen, **shown})
     outlined = check.apply_outline(as_shown)
     version = outlined.get_version(as_shown)
-    part_two = _render_part_two(check, answers, words)
+    part_two = [
+        *_render_part_two(check, outlined, answers, words),
+        *_ask_who_is_kept_out(outlined, brief.kept_out, answers, words),
+    ]
     outline = [
         section(words.say("agenda-check.outline")) | {"block_id": START + version},
         *_render_outline(outlined, as_shown, words),
+        *_ask_about_decisions(brief, answers, words),
         *_render_roles(check, as_shown, words),
     ]
     pages = _list_pages(check, [*outline, *part_two], showing)
@@ -178,17 +192,43 @@ def _render_roles(check: AgendaCheck, answers: LineAnswers, words: Words) -> lis
     return blocks
 
 
-def _render_part_two(check: AgendaCheck, answers: LineAnswers, words: Words) -> list[Block]:
-    """Ask what is confidential, and why. Every page has these fields, so no button has to carry their answers."""
+def _render_part_two(check: AgendaCheck, outlined: AgendaCheck, answers: LineAnswers, words: Words) -> list[Block]:
+    """Ask what is confidential, and what everyone sees of it. Every page has these fields."""
     chosen = answers.get_part_two(check.version)
     choices = [(PUBLIC, words.say("agenda-check-part-two.none")), *_list_lines(check)]
     field = form.question(PART_TWO, "agenda-check-part-two", words, action=CHOOSE_PART_TWO)
-    question = form.several(field, choices, entered=chosen) | {"dispatch_action": True}
-    if not check.list_covered(answers) and not answers.part_two_reason:
-        return [question]
-    # It is optional here, so that she can still change her answer to None.
-    reason = form.question(PART_TWO_REASON, "agenda-check-reason", words, optional=True)
-    return [question, form.typed(reason, entered=answers.part_two_reason, most=REASON_LIMIT)]
+    blocks = [form.several(field, choices, entered=chosen) | {"dispatch_action": True}]
+    for key in list(outlined.list_closed_headings(answers).values())[:MAX_CLOSED_LINES]:
+        # It is optional here, so that she can still change her answer to None.
+        line = {"line": own(outlined.lines[key].text, _SHORT)}
+        title = form.question(PUBLIC_TITLE + key, "agenda-check-public-title", words, optional=True, own=line)
+        blocks.append(form.typed(title, entered=answers.get_public_title(key), most=REASON_LIMIT))
+    return blocks
+
+
+def _ask_about_decisions(brief: AgendaCheckBrief, answers: LineAnswers, words: Words) -> list[Block]:
+    """Ask once where ratifications and chair's actions go, and name those that are due."""
+    check = brief.check
+    if check.decisions is None:
+        return []
+    due = {row.match.item.id for row in check.rows if row.is_grouped and row.match.item}
+    titles = [own(entry.about.title, _SHORT) for entry in brief.meeting.items if entry.item.id in due and entry.about]
+    hint = words.say("agenda-check-decisions.due", titles="; ".join(titles)) if titles else ""
+    field = form.Field(name=DECISIONS, label=words.say("agenda-check-decisions"), hint=hint)
+    others = [(other, words.say(f"agenda-check-decisions.{other}")) for other in check.decisions.otherwise]
+    return [form.chosen(field, [*others, *_list_lines(check)], entered=check.get_decisions_answer(answers))]
+
+
+def _ask_who_is_kept_out(check: AgendaCheck, people: KeptOutChoices, answers: LineAnswers, words: Words) -> list[Block]:
+    """Offer each person for each piece of confidential business, and name its line if there are several."""
+    keys = check.list_closed_business(answers).values()
+    names = {
+        f"{key}:{person}": words.say("kept-from.line", who=name, line=check.lines[key].text) if len(keys) > 1 else name
+        for key in keys
+        for person, name in people.names.items()
+    }
+    signatory = people.only_signatory if keys else ""
+    return ask_who_is_kept_out(KeptOutChoices(names=names, chosen=answers.kept_from, only_signatory=signatory), words)
 
 
 def _measure(content: object) -> int:
@@ -199,7 +239,8 @@ def _list_pages(check: AgendaCheck, on_every_page: list[Block], showing: str) ->
     """Every row offers every line, so a longer agenda has fewer rows on each page."""
     menu = form.chosen(form.Field(name="", label=""), _list_lines(check))
     room = _MAX_BYTES - sum(map(_measure, on_every_page)) - 2 * _measure([str(line) for line in check.lines.values()])
-    size = min(max(room // (_measure(menu) + _ROW_BYTES), 1), _MAX_PAGE_ROWS)
+    titles = sum(block.get("block_id", "").startswith(PUBLIC_TITLE) for block in on_every_page)
+    size = min(max(room // (_measure(menu) + _ROW_BYTES), 1), _MAX_PAGE_ROWS - titles)
     rows = tuple(row for row in check.rows if row.is_asked or row.key == showing)
     return [rows[start : start + size] for start in range(0, len(rows) or 1, size)]
 

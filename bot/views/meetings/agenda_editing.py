@@ -5,17 +5,21 @@ from dataclasses import replace
 
 from bot.rules.parsing.agendas import AgendaLine, align_indents, read_agenda, separate_cells
 from bot.rules.parsing.text import PAPERS_LIMIT
-from bot.services.agenda.order import list_part
+from bot.services.agenda.order import list_group
 from bot.services.agenda.pasting import clean_agenda
 from bot.services.agenda.sub_items import find_extent
 from bot.services.briefs.items import ItemBrief
 from bot.services.briefs.meeting import MeetingBrief
 from bot.services.checks.fields import ITEM_TITLE_LIMIT, REASON_LIMIT
 from bot.services.meetings.agenda_editing import NAME_LIMIT, OPENING_LIMIT, OWN_KINDS
+from bot.services.participants.kept_out import (
+    KeptOutChoices,
+)
 from bot.text import Words, plainly, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, actions, button, section
 from bot.views.components.form import Field, question, render_boxes
+from bot.views.components.kept_out import ask_who_is_kept_out
 from bot.views.meetings.items import item_title, list_further_lines, listed_title, number_items, render_extent
 
 LABEL_LIMIT = 40
@@ -64,7 +68,7 @@ def edit_heading(brief: MeetingBrief, words: Words) -> Block:
     return form.sheet("agenda.heading", "agenda-heading", fields, words, about=brief.meeting.id)
 
 
-def edit_item(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
+def edit_item(brief: MeetingBrief, entry: ItemBrief, words: Words, kept_out: KeptOutChoices) -> Block:
     """Render the form that edits an agenda item. A mandatory item's title is shown but can't be changed."""
     item, numbers, title = entry.item, number_items(brief), plainly(item_title(entry, words))
     blocks = [section(strong(listed_title(entry, brief, words)))]
@@ -76,7 +80,7 @@ def edit_item(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
     blocks.append(form.typed(label, entered=item.label or "", most=LABEL_LIMIT))
     blocks += _render_separation(brief, entry, words)
     if item.id in numbers:
-        part = [numbers[sibling.id] for sibling in list_part([sibling.item for sibling in brief.items], item)]
+        part = [numbers[sibling.id] for sibling in list_group([sibling.item for sibling in brief.items], item)]
         choices = [(str(number), _name_position(number, brief, words)) for number in part]
         position = question("position", "agenda-position", words)
         blocks.append(form.chosen(position, choices, entered=str(numbers[item.id])))
@@ -87,6 +91,8 @@ def edit_item(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
         form.typed(minutes, entered=str(item.minutes_allowed or ""), most=10),
         form.typed(papers, entered=item.papers, lines=True, most=PAPERS_LIMIT),
     ]
+    if item.confidential is not None and not item.heading:
+        blocks += ask_who_is_kept_out(kept_out, words)
     return form.sheet("agenda.edit-item", "edit-item", blocks, words, about=item.id)
 
 
@@ -108,7 +114,9 @@ def _warn_of_parts(brief: MeetingBrief, entry: ItemBrief, key: str, words: Words
     return words.say(key) if label and label.is_heading else ""
 
 
-def move_to_part_two(brief: MeetingBrief, entry: ItemBrief, words: Words, down_to: str = "") -> Block:
+def move_to_part_two(
+    brief: MeetingBrief, entry: ItemBrief, words: Words, kept_out: KeptOutChoices, down_to: str = ""
+) -> Block:
     """Render the form that asks why an item should move to the confidential Part II."""
     parts = _warn_of_parts(brief, entry, "sub-items-to-part-two", words)
     reason = form.typed(question("reason", "agenda-reason", words), most=REASON_LIMIT)
@@ -117,7 +125,7 @@ def move_to_part_two(brief: MeetingBrief, entry: ItemBrief, words: Words, down_t
     if further := list_further_lines(extent, words):
         field = question("down_to", "extent-further", words, optional=True, action="agenda.down-to")
         blocks.append(form.chosen(field, further, entered=down_to, at_once=True))
-    blocks.append(reason)
+    blocks += [reason, *ask_who_is_kept_out(kept_out, words)]
     return form.sheet("agenda.part-two", "part-two", blocks, words, about=entry.item.id)
 
 

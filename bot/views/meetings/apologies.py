@@ -29,6 +29,7 @@ from bot.views.components.blocks import (
 from bot.views.components.cover import (
     MAX_NAME_LENGTH,
     describe_cover,
+    describe_meeting_reserve,
     drop_renewals,
     list_proxy_warnings,
     render_cover_rows,
@@ -238,7 +239,10 @@ def _describe_deputy_deadline(brief: MeetingBrief, words: Words) -> str:
 
 def _list_arrangements(brief: MeetingBrief, seat: str, words: Words) -> list[str]:
     absent = brief.around.absent[seat]
-    lines = [describe_cover(mandate, brief.terms, brief.names, words) for mandate in drop_renewals(absent.mandates)]
+    in_order = (absent.voter.deputy, absent.voter.reserve) if absent.voter else ()
+    others = (mandate for mandate in drop_renewals(absent.mandates) if mandate.person not in in_order)
+    lines = [describe_meeting_reserve(absent, brief.names, words)] if in_order else []
+    lines += [describe_cover(mandate, brief.terms, brief.names, words) for mandate in others]
     lines += list_proxy_warnings(absent, brief.names, words)
     lines += [words.say("absent-view-shared")] if absent.view else []
     if seat == brief.terms.chair and brief.holders.get(brief.stand_in):

@@ -5,7 +5,7 @@ from typing import Any
 
 from bot.rules.facts.findings import Waiting
 from bot.rules.parsing.text import PLACE_LIMIT
-from bot.services.briefs.items import ItemBrief, PutBrief
+from bot.services.briefs.items import PutBrief
 from bot.services.briefs.meeting import MeetingBrief
 from bot.services.console.steps import list_unrecorded_elections
 from bot.services.ledger.budgets import FundingBrief
@@ -15,10 +15,11 @@ from bot.services.shared_writes.sittings import EnteredTimes, find_times
 from bot.text import Words, own
 from bot.text.catalogue import choose_variant
 from bot.views.components import form
-from bot.views.components.blocks import Block, bullets, paragraph, rich
+from bot.views.components.blocks import Block, bullets, context, paragraph, rich
 from bot.views.components.form import Field, question
 from bot.views.decisions.funding import describe_status, list_balances
-from bot.views.decisions.status import put_line
+from bot.views.decisions.status import label_status, name_status, put_line
+from bot.views.meetings.financial_log import LogEntry, list_log_entries
 from bot.views.meetings.items import TITLE, listed_title, name_held_answer, name_ratification, numbered_title
 from bot.views.meetings.notice import which
 from storage.facts import Decision
@@ -74,12 +75,18 @@ def ask_about_parts(
     return [form.picked(field, choices, entered=answer if answer == LEAVE_PARTS else finish), rich(bullets(titles))]
 
 
-def ask_about_untouched(items: Collection[str], words: Words, preset: str = "") -> list[Block]:
+def ask_about_untouched(unfinished: Unfinished, brief: MeetingBrief, words: Words, preset: str = "") -> list[Block]:
     """The answer names the list that it is about, so that it never covers an item that is added meanwhile."""
+    items, passed = unfinished.untouched, unfinished.passed
     if not items:
         return []
     keys = {f"done:{fingerprint(items)}": "write-up-untouched-done", "later": "write-up-untouched-later"}
     choices = [(value, words.say(key), words.say(f"{key}.gloss")) for value, key in keys.items()]
+    if 0 < len(passed) < len(items):
+        first = next(entry for entry in brief.items if entry.item.id == items[len(passed)])
+        key = "write-up-untouched-some"
+        gloss = words.say(f"{key}.gloss", item=listed_title(first, brief, words))
+        choices.insert(1, (f"done:{fingerprint(passed)}", words.say(key), gloss))
     field = form.Field(name="untouched", label=words.say("write-up-untouched", count=len(items)))
     return [form.picked(field, choices, entered=preset)]
 
@@ -116,25 +123,28 @@ def closing(
     moving = set(moving).difference(parts, others.untouched, entered)
     asked = moving | {entry.item.heading for entry in brief.items if entry.item.id in parts}
     unfinished = [entry for entry in unfinished if entry.item.id in asked or entry.item.kind != "matter"]
+    unfinished = [entry for entry in unfinished if entry.item.id not in others.kept_out]
     current = next(
         (entry for entry in unfinished if entry.item.id == brief.sitting.item and entry.item.kind.value in ASKED), None
     )
     blocks = [which(brief, words), *render_ties(brief, words), *render_unput_motions(brief, unput_motions, words)]
     blocks += render_unrecorded_elections(brief, words)
     if current is not None:
+        moving.discard(current.item.id)
         field = Field(name="taken", label=words.say("closing-taken", item=listed_title(current, brief, words)))
         choices = [(name, words.say(f"closing-taken-{name}"), "") for name in ("done", "later")]
         outcomes = [motion.outcome for motion in current.put if motion.outcome is not None]
         is_waiting = bool(outcomes) and outcomes[-1].result == "undetermined"  # It was put, and waits for an answer.
         blocks.append(form.picked(field, choices, entered="done" if is_waiting else "later"))
     blocks += ask_about_parts("closing-parts", parts, brief, words)
-    blocks += ask_about_untouched(others.untouched, words, preset="later")
+    blocks += ask_about_untouched(others, brief, words, preset="later")
     blocks += list_items("write-up-untouched-list", others.untouched, brief, words)
     blocks += render_times(brief, words)
     if brief.terms.meetings.closing.financial_log:
         blocks += render_log(brief, words)
     blocks += list_items("closing-entered", entered, brief, words)
-    blocks += render_moving(brief, moving, words)
+    blocks += list_items("closing-no-outcome", others.kept_out, brief, words)
+    blocks += render_moving(brief, moving.difference(others.kept_out), words)
     return form.sheet("meeting.close", "closing", blocks, words, about=brief.meeting.id)
 
 
@@ -186,39 +196,37 @@ def render_log(brief: MeetingBrief, words: Words) -> list[Block]:
     confirmed = Field(name="confirmed", label=words.say("closing-confirm"))
     return [
         rich(paragraph(label, bold=True), bullets(money_lines(brief, words))),
+        *([context(words.say("closing-hidden"))] if any(entry.is_withheld for entry in brief.items) else []),
         form.picked(confirmed, [("yes", words.say("closing-yes"), "")]),
         form.typed(addition, lines=True, most=NOTE),
     ]
 
 
 def money_lines(brief: MeetingBrief, words: Words) -> list[str]:
-    """Return the lines of the financial log, followed by the remaining budgets.
-
-    There is a line for each spending decision that the meeting took, ratified or noted as a chair's action, or else one
-    that says there is nothing to record.
-    """
-    lines = [_describe_spending(put_line(put, words), put.decision, put.funding, words) for put in brief.money]
-    statuses = [put.spending for put in brief.money]
-    for entry in brief.items:
-        about = entry.about
-        if about is not None and about.names_spending and (summary := _describe_prior(entry, about, words)):
-            statuses.append(entry.spending)
-            lines.append(_describe_spending(summary, about, entry.funding, words))
-    lines = [f"{line} {describe_status(status, words)}".strip() for line, status in zip(lines, statuses, strict=True)]
+    """Return the lines of the financial log, or one that says there is nothing to record, and then the budgets."""
+    lines = []
+    for entry in list_log_entries(brief):
+        line = _describe_spending(_describe_entry(entry, words), entry.decision, entry.funding, words)
+        lines.append(f"{line} {describe_status(entry.spending, words)}".strip())
     return [*(lines or [words.say("money-none")]), *list_balances(brief.reader_budgets or brief.budgets, words)]
 
 
-def _describe_prior(entry: ItemBrief, about: Decision, words: Words) -> str:
-    """Say what the meeting did with a decision that was taken before it, or return "" if it was not dealt with."""
-    named = words.say("named", ref=about.ref, title=own(about.title, TITLE))
-    if entry.item.kind == "noting":
-        key = choose_variant("money-urgent", is_delegated=entry.is_delegated)
-        key = "money-withdrawn-action" if about.withdrawn_at else key
-        return words.say(key, decision=named) if entry.item.state in ("accepted", "done") else ""
-    status = name_ratification(entry, entry.answer, words) if entry.answer else name_held_answer(entry, words)
-    if not status:
-        return ""
-    return words.say("full-stop", sentence=words.say("colon", label=status, said=named))
+def _describe_entry(entry: LogEntry, words: Words) -> str:
+    """Say what the meeting did with a decision or, if it did nothing, how the decision stands."""
+    if entry.motion is not None:
+        return put_line(entry.motion, words)
+    item, decision = entry.item, entry.decision
+    named = words.say("named", ref=decision.ref, title=own(decision.title, TITLE))
+    if item is not None and item.item.kind == "noting":
+        key = choose_variant("money-urgent", is_delegated=item.is_delegated)
+        return words.say("money-withdrawn-action" if decision.withdrawn_at else key, decision=named)
+    if item is None:
+        label = label_status(entry.status, words)
+    elif item.answer is not None:
+        label = name_ratification(item, item.answer, words)
+    else:
+        label = name_held_answer(item, words) or name_status(entry.status, words)
+    return words.say("full-stop", sentence=words.say("colon", label=label, said=named))
 
 
 def _describe_spending(summary: str, decision: Decision, funding: FundingBrief | None, words: Words) -> str:

@@ -1,19 +1,27 @@
 """Confidential agenda items: redact them from notifications, and render the form that marks them."""
 
+from collections.abc import Mapping
 from dataclasses import replace
 
 from bot.services.agenda.confidentiality import Kept
 from bot.services.briefs.items import ItemBrief
 from bot.services.briefs.meeting import MeetingBrief, OwnProxyVote
-from bot.services.briefs.redacted import split_notice
 from bot.services.checks.visibility import WITHHELD, redact
+from bot.services.decisions.confidentiality import DecisionMarked
+from bot.services.matters.notices import mark_closed, split_notice
 from bot.services.participants.confidentiality import to_everybody
+from bot.services.participants.kept_out import (
+    KEPT_FROM,
+    KeptOutChoices,
+)
 from bot.text import Words, own
 from bot.views.components import form, pages
 from bot.views.components.blocks import Block, button, paragraph, rich
 from bot.views.components.form import Check, Field, question
+from bot.views.components.kept_out import ask_who_is_kept_out
 from bot.views.meetings.items import item_title
 from bot.views.meetings.notice import which
+from storage.facts import AgendaItem
 
 REASON = 500
 
@@ -57,12 +65,23 @@ def _redact_proxy_vote(vote: OwnProxyVote) -> OwnProxyVote:
 
 def redact_for_email(brief: MeetingBrief) -> MeetingBrief:
     """Also remove each confidential item's guests, and empty its reason, so that an agenda gives only its number."""
-    brief = redact_for_notification(brief) or brief
+    brief = remove_public_titles(redact_for_notification(brief) or brief)
     items = (
         replace(entry, item=replace(entry.item, confidential=""), invited=()) if is_confidential(entry) else entry
         for entry in brief.items
     )
     return replace(brief, items=tuple(items))
+
+
+def remove_public_titles(brief: MeetingBrief) -> MeetingBrief:
+    """A public title was written for those who can open the agenda, and an email can go further."""
+    items = (
+        replace(entry, item=replace(entry.item, confidential="")) if entry.item.confidential else entry
+        for entry in brief.items
+    )
+    titles = tuple(mark_closed(entry.item) for entry in brief.items if entry.item.confidential)
+    lines = (line for line in brief.sitting.matters.split("\n") if not line.endswith(titles))
+    return replace(brief, items=tuple(items), sitting=replace(brief.sitting, matters="\n".join(lines)))
 
 
 def is_confidential(entry: ItemBrief) -> bool:
@@ -88,19 +107,33 @@ def mark(brief: MeetingBrief, words: Words) -> list[Block]:
     return [button("agenda.confidential", label, brief.meeting.id)] if markable(brief) else []
 
 
-def marking(brief: MeetingBrief, words: Words) -> Block:
-    """Render the form that marks an item confidential. Leaving the reason empty removes the marking."""
+def find_selected(brief: MeetingBrief, chosen: str) -> AgendaItem | None:
+    """Return the item that the marking form is about: the chosen one, or else the current or only one."""
+    items = [entry.item for entry in markable(brief)]
+    only = items[0] if len(items) == 1 else None
+    return next((item for item in items if item.id == (chosen or brief.sitting.item)), only)
+
+
+def marking(
+    brief: MeetingBrief, words: Words, selected: AgendaItem | None, kept_out: KeptOutChoices, typed: Mapping[str, str]
+) -> Block:
+    """Render the form that marks an item confidential. Leaving the reason empty removes the marking.
+
+    `typed` has what was entered before the item was chosen.
+    """
     entries = markable(brief)
     if not entries:  # The button was shown before the item was left out, or the reader left the chair.
         return pages.page(words, "confidential", [words.say("confidential-no-item")])
     items = [(entry.item.id, own(_label_item(entry, words), 75)) for entry in entries]
-    first = entries[0].item if len(entries) == 1 else None
-    selected = next((entry.item for entry in entries if entry.item.id == brief.sitting.item), first)
-    reason = question("reason", "confidential-reason", words, optional=True)
-    entered = selected.confidential or "" if selected else ""
+    ident, stored = (selected.id, selected.confidential or "") if selected else ("", "")
+    # Slack keeps what a field holds while its IDs stay the same, so each item's fields have their own action IDs.
+    reason = question("reason", "confidential-reason", words, optional=True, action=f"reason.{ident}")
+    ticked = {KEPT_FROM: ",".join((*kept_out.chosen, typed.get(KEPT_FROM, "")))}
+    item = Field(name="item", label=words.say("column-item"), action="agenda.confidential-item")
     fields = [
-        form.chosen(Field(name="item", label=words.say("column-item")), items, entered=selected.id if selected else ""),
-        form.typed(reason, entered=entered, lines=True, most=REASON),
+        form.chosen(item, items, entered=ident, at_once=True),
+        form.typed(reason, entered=typed.get("reason") or stored, lines=True, most=REASON),
+        *ask_who_is_kept_out(kept_out, words, ticked, action=f"{KEPT_FROM}.{ident}"),
     ]
     intro = rich(paragraph(words.say("confidential-intro")))
     return form.sheet(
@@ -117,13 +150,17 @@ def describe_check(brief: MeetingBrief, item: str, words: Words) -> Check | None
 
 
 def describe_marking(result: object, words: Words) -> tuple[str, dict[str, str]]:
-    """Return the key and the variables of the reply to marking or opening an item."""
-    if not isinstance(result, Kept) or not result.confidential:
+    """Return the key and the variables of the reply to marking or opening an item, or marking a decision."""
+    if isinstance(result, DecisionMarked):
+        key = "mark-decision-done"
+    elif isinstance(result, Kept) and result.confidential:
+        key = "confidential-done"
+    else:
         return "confidential-ended", {}
     items = (words.say("confidential-later-items", date=words.past(day)) for day in result.later_meetings)
     if later := [*result.later_refs, *items]:
-        return "confidential-done-with-later", {"later": words.listing(later)}
-    return "confidential-done", {}
+        return f"{key}-with-later", {"later": words.listing(later)}
+    return key, {}
 
 
 def _label_item(entry: ItemBrief, words: Words) -> str:

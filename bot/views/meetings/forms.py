@@ -22,6 +22,9 @@ from bot.services.meetings.motions import AGREED
 from bot.services.meetings.notice import PastNotice
 from bot.services.meetings.quorum import TooFew
 from bot.services.meetings.running import LACKS_AUTHORITY
+from bot.services.participants.kept_out import (
+    KeptOutChoices,
+)
 from bot.services.results.referrals import PASSED_ON
 from bot.text import Words, kind_of_meeting, own, person, strong
 from bot.views.components import form, pages
@@ -42,6 +45,7 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.fields import bank_holiday, clock_change, how_long
 from bot.views.components.form import Field, question, render_boxes
+from bot.views.components.kept_out import ask_who_is_kept_out
 from bot.views.components.labels import name_awaited, name_callers
 from bot.views.components.message_parts import Data, renders, text_of
 from bot.views.decisions.majorities import label_class
@@ -201,7 +205,14 @@ def stand_down(brief: MeetingBrief, words: Words) -> Block:
     return {**view, "close": {**view["close"], "text": words.say("button-keep-meeting")}}
 
 
-def add_item(brief: MeetingBrief, words: Words, entered: Mapping[str, str] | None = None, rescinds: str = "") -> Block:
+def add_item(
+    brief: MeetingBrief,
+    words: Words,
+    entered: Mapping[str, str] | None = None,
+    rescinds: str = "",
+    *,
+    kept_out: KeptOutChoices,
+) -> Block:
     """Render the form that adds an item to the agenda.
 
     `entered` has values from the form for a vote, and `rescinds` is the ID of a decision that the item is to rescind.
@@ -212,7 +223,8 @@ def add_item(brief: MeetingBrief, words: Words, entered: Mapping[str, str] | Non
         form.typed(question("title", "item-title", words), entered=title, most=ITEM_TITLE_LIMIT),
         form.typed(question("words", "item-words", words, optional=True), entered=text, lines=True, most=WORDS),
         form.typed(question("papers", "open-papers", words, optional=True), lines=True, most=PAPERS_LIMIT),
-        form.typed(question("confidential", "open-confidential", words, optional=True), entered=confidential, most=500),
+        form.typed(question("confidential", "item-public-title", words, optional=True), entered=confidential, most=500),
+        *ask_who_is_kept_out(kept_out, words, entered),
     ]
     about = f"{brief.meeting.id} {rescinds} {preset}".strip()
     return _render_form(brief, "agenda.add", "item", "", fields, words, about=about)

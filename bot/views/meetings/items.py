@@ -119,7 +119,14 @@ def name_ratification(item: ItemBrief, answer: Ratification, words: Words) -> st
 
 
 def item_title(one: ItemBrief, words: Words, most: int = ITEM_TITLE_LIMIT) -> str:
-    """Return an agenda item's title. One that Quorate added has a translated title, unless a line has placed it."""
+    """Return an agenda item's title, or what everyone sees of one that the reader may not read."""
+    if _says_closed(one):
+        return words.say("item-closed", title=own(get_public_title(one), most))
+    return own_title(one, words, most)
+
+
+def own_title(one: ItemBrief, words: Words, most: int = ITEM_TITLE_LIMIT) -> str:
+    """Return an item's own title. One that Quorate added has a translated title, unless a line has placed it."""
     kind = one.item.kind.value
     pasted = "" if one.is_withheld else own(one.item.title, most)
     if one.item.standing and not one.item.title:
@@ -137,6 +144,16 @@ def item_title(one: ItemBrief, words: Words, most: int = ITEM_TITLE_LIMIT) -> st
     if kind == "ratification" and one.about is not None:
         return words.say("item-to-ratify", title=own(one.about.title, TITLE), ref=one.about.ref)
     return words.called(own(one.item.title, most))
+
+
+def get_public_title(entry: ItemBrief) -> str:
+    """Return what everyone sees of confidential business, or "". An item about a decision is named by its reference."""
+    return (entry.item.confidential or "").removesuffix(".") if entry.item.kind is ItemKind.MATTER else ""
+
+
+def _says_closed(entry: ItemBrief) -> bool:
+    """Return whether `item_title` gives the public title, which needs no other mark or reason."""
+    return entry.is_withheld and bool(get_public_title(entry))
 
 
 def _name_minutes(entry: ItemBrief, pasted: str, words: Words) -> str:
@@ -327,7 +344,7 @@ def item_stands(
     title = item_title(one, words, most)
     if one.about is not None and one.about.amount_pence:
         title = words.say("item-sum", title=title, amount=words.money(one.about.amount_pence))
-    if one.item.confidential is not None:
+    if one.item.confidential is not None and not _says_closed(one):
         title = words.say("item-confidential", title=title, reason=reason_kept(one.item.confidential))
     if one.asks:
         title = words.say("item-asks", title=title, asks=words.say(f"item-asks-{one.asks}"))
@@ -448,24 +465,23 @@ def render_rows(
     entries = [entry for entry in brief.items if entry.item.state != "not-taken"]
     index = next((index for index, entry in enumerate(entries) if entry.item.id == showing), 0)
     start = index - index % ITEMS_ON_PAGE
-    groups: dict[str, list[Block]] = {"part-one": [], "part-two": [], "awaiting": []}
+    groups: dict[str, list[Block]] = {"listed": [], "awaiting": []}
     for entry in entries[start : start + ITEMS_ON_PAGE]:
         title = numbered_title(entry, brief, words)
-        part = "part-one" if entry.item.confidential is None else "part-two"
         lines = [
             strong(title),
+            words.say("agenda-part-two") if entry.item.confidential is not None and not _says_closed(entry) else "",
             _describe_removed_heading(entry, brief, words),
             *describe(entry),
             describe_new_title(entry, words),
         ]
         # A section shows a web address as plain text, so lines with links go in a block of their own.
         links = [line for line in lines if any(kind == "link" for kind, _ in pieces(line))]
-        rows = groups[part if is_listed(entry.item) else "awaiting"]
+        rows = groups["listed" if is_listed(entry.item) else "awaiting"]
         rows.append(section(*(line for line in lines if line not in links), accessory=menu(entry)))
         rows += [rich(*map(paragraph, spaced(links)))] if links else []
-    has_part_two = any(entry.item.confidential is not None and is_listed(entry.item) for entry in entries)
-    blocks = [] if has_part_two else groups.pop("part-one")
-    blocks += [block for name, rows in groups.items() if rows for block in (header(words.say(f"agenda-{name}")), *rows)]
+    blocks = groups["listed"]
+    blocks += [header(words.say("agenda-awaiting")), *groups["awaiting"]] if groups["awaiting"] else []
     turns = [
         button(action, words.say(f"button-{action.removeprefix('agenda.')}"), entries[first].item.id)
         for action, first in (
@@ -490,8 +506,8 @@ def list_arrangements(entry: ItemBrief, brief: MeetingBrief, words: Words) -> li
 
 
 def list_reason(entry: ItemBrief) -> list[str]:
-    """Return a list with the reason why an item is confidential, or an empty list if it is not."""
-    return [] if entry.item.confidential is None else [reason_kept(entry.item.confidential)]
+    """Return a list with the reason why an item is confidential, unless it is not or its title has that."""
+    return [] if entry.item.confidential is None or _says_closed(entry) else [reason_kept(entry.item.confidential)]
 
 
 def describe_new_title(entry: ItemBrief, words: Words) -> str:

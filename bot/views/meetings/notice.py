@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from bot.rules.parsing.text import PLACE_LIMIT
 from bot.services.briefs.items import PutBrief
 from bot.services.briefs.meeting import MeetingBrief
-from bot.services.briefs.redacted import split_notice
+from bot.services.matters.notices import CLOSED_MARK, split_notice
 from bot.services.meetings.calling import CallingBrief
 from bot.services.meetings.rescheduling import MovingBrief
 from bot.text import Words, body_words, kind_of_meeting, linked, own, own_lines
@@ -182,7 +182,7 @@ def notice(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     facts += [_invite_items(brief, words)] if _is_inviting_items(brief) else []
     blocks = [header(headline), render_facts(body, facts)]
     text = [words.say("colon", label=headline, said=body), *facts]
-    public, confidential = _split_matters(brief)
+    public, confidential = _split_matters(brief, words)
     if public:
         label = words.say("notice-matters")
         blocks += _render_matters(label, public)
@@ -199,12 +199,13 @@ def notice(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     return message(text, blocks, rest=words.say("cut-agenda"), footer=footer)
 
 
-def _split_matters(brief: MeetingBrief) -> tuple[list[str], list[str]]:
+def _split_matters(brief: MeetingBrief, words: Words) -> tuple[list[str], list[str]]:
     """Return the notice's Part I, and as much of Part II as the reader may see."""
     items = [entry.item for entry in brief.items]
     part_two = {item.id for item in items if item.confidential is not None}
     public, confidential = split_notice(brief.sitting.matters, items, part_two)
-    return _list_quotations(public if confidential else brief.sitting.matters), _list_quotations(confidential)
+    public = (public if confidential else brief.sitting.matters).replace(CLOSED_MARK, words.say("item-closed-mark"))
+    return _list_quotations(public), _list_quotations(confidential)
 
 
 def _list_quotations(text: str) -> list[str]:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from bot.services.agenda.automatic_items import is_typed_minutes
-from bot.services.agenda.order import is_listed, list_part, list_with_parts
+from bot.services.agenda.order import is_listed, list_group, list_with_parts
 from bot.services.briefs.items import ItemBrief
 from bot.services.briefs.meeting import MeetingBrief
 from bot.services.checks.visibility import WITHHELD, Shown
@@ -59,7 +59,7 @@ from bot.views.meetings.notice import (
     state_of,
     where,
 )
-from bot.views.meetings.papers import offer_adding, offer_sending, offer_update, offer_uploads, papers_lines
+from bot.views.meetings.papers import offer_adding, offer_update, offer_uploads, papers_lines
 from bot.views.meetings.proxy_votes import offer_recording, warn_of_votes
 from bot.views.meetings.quorum import presence
 from bot.views.meetings.rescheduling import describe_who_cancels, offer_cancelling, offer_change
@@ -97,7 +97,7 @@ def _list_steps(brief: MeetingBrief, words: Words, *, is_waiting: bool) -> Itera
     elif can_edit(brief) and brief.items and needs_agreement(brief) and not is_waiting:
         key = "button-send-agenda" if brief.sitting.agenda_agreed_at is None else "button-send-update"
         yield button("agenda.send", words.say(key), meeting)
-    yield from offer_sending(brief, words) or offer_update(brief, words)
+    yield from offer_update(brief, words)
 
 
 def _is_asked_to_agree(brief: MeetingBrief) -> bool:
@@ -147,7 +147,7 @@ def render_item_menu(entry: ItemBrief, brief: MeetingBrief, words: Words) -> Blo
     item = entry.item
     if not can_edit(brief) or item.title == WITHHELD or item.state not in ("accepted", "proposed"):
         return None
-    part = list_part([sibling.item for sibling in brief.items], item) if is_listed(item) else [item]
+    part = list_group([sibling.item for sibling in brief.items], item) if is_listed(item) else [item]
     is_own, reader = item.kind in OWN_KINDS, brief.reader
     may_mark = is_own and reader is not None and (reader.is_officer or reader.person == item.proposed_by)
     choices = {

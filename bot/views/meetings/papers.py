@@ -7,7 +7,7 @@ from datetime import datetime
 from bot.documents.writers.uploads import ENDINGS, MAX_MEGABYTES
 from bot.rules.parsing.text import LINK_LIMIT
 from bot.services.agenda.items import list_links, list_withdrawals
-from bot.services.agenda.papers import list_item_uploads
+from bot.services.agenda.papers import MAX_UPLOADS, list_item_uploads
 from bot.services.briefs.items import ItemBrief
 from bot.services.briefs.meeting import MeetingBrief
 from bot.services.briefs.papers import ItemPaper
@@ -35,6 +35,28 @@ from bot.views.meetings.notice import render_message, state_of, which
 from storage.facts.uploads import Upload
 
 TITLE = 150
+FILES = "files."
+"""An item's ID follows this in the name of the field for its papers."""
+ITEMS_ON_FORM = 20
+"""Slack documents no limit on a form's file fields, but large forms are reported to fail."""
+
+
+def render_files_form(brief: MeetingBrief, words: Words, page: int = 0) -> Block:
+    """Render the form with a file field for each item. Nothing is preset, and each file's name becomes its title."""
+    entries = [entry for entry in brief.items if entry.item.id in brief.around.papers.mine]
+    meeting, first = brief.meeting.id, page * ITEMS_ON_FORM
+    pages = [("earlier", page - 1)] * (page > 0) + [("later", page + 1)] * (first + ITEMS_ON_FORM < len(entries))
+    turns = [
+        button(f"agenda.papers-page~{way}", words.say(f"button-{way}-items"), f"{meeting} {to}") for way, to in pages
+    ]
+    blocks = [which(brief, words), context(words.say("upload-files", most=MAX_MEGABYTES))]
+    blocks.append(actions("other", *turns, button("agenda.paper-link", words.say("button-paper-link"), meeting)))
+    blocks += [context(words.say("upload-files.pages"))] if turns else []
+    for entry in entries[first : first + ITEMS_ON_FORM]:
+        hint = "" if entry.confidential is None else words.say("upload-confidential")
+        field = Field(name=FILES + entry.item.id, label=listed_title(entry, brief, words), hint=hint, optional=True)
+        blocks.append(form.file(field, *ENDINGS, most=MAX_UPLOADS))
+    return form.sheet("agenda.papers", "add-papers", blocks, words, about=meeting)
 
 
 def adding(brief: MeetingBrief, words: Words, *, reads_files: bool = False) -> Block:
@@ -63,17 +85,9 @@ def papers_lines(brief: MeetingBrief, words: Words) -> list[str]:
 
 
 def offer_adding(brief: MeetingBrief, words: Words) -> list[Block]:
-    """Return the button that adds a paper, if the reader can add one to any item."""
-    return [button("agenda.paper", words.say("submit-paper"), brief.meeting.id)] if brief.around.papers.mine else []
-
-
-def offer_sending(brief: MeetingBrief, words: Words) -> list[Block]:
-    """Return the button that sends the papers, if the reader can send them now."""
-    if not brief.around.papers.sends:
-        return []
-    label = words.say("button-papers-out")
-    send = button("agenda.papers-out", label, brief.meeting.id)
-    return [asking_first(send, label, words.say("papers-out-sure"), label, words.say("close-form"))]
+    """Return the button that adds papers, if the reader can add one to any item."""
+    label = words.say("submit-paper" if words.is_away else "submit-add-papers")
+    return [button("agenda.paper", label, brief.meeting.id)] if brief.around.papers.mine else []
 
 
 def count_uploads(entry: ItemBrief, words: Words) -> list[str]:
@@ -84,7 +98,7 @@ def count_uploads(entry: ItemBrief, words: Words) -> list[str]:
 
 def offer_uploads(brief: MeetingBrief, words: Words) -> list[Block]:
     """Return the button that opens the Papers page, if the meeting has any uploaded papers."""
-    has_uploads = any(list_item_uploads(entry.item, entry.about) for entry in brief.items)
+    has_uploads = any(entry.has_minutes_file or list_item_uploads(entry.item, entry.about) for entry in brief.items)
     return [button("papers.show", words.say("paper-papers"), brief.meeting.id)] if has_uploads else []
 
 
@@ -94,32 +108,29 @@ def describe_added(added_at: datetime, brief: MeetingBrief, words: Words) -> str
     return words.say(key, day=words.past(added_at, brief.meeting.zone))
 
 
-def describe_changes(entry: ItemBrief, brief: MeetingBrief, words: Words, *, in_full: bool = False) -> list[str]:
-    """Say how many of an item's papers were added late or withdrawn on each day. `in_full` is for the minutes.
+def describe_changes(entry: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
+    """Say how many of an item's papers were added late or withdrawn on each day.
 
     Titles are left out, because an upload's title stays out of messages and can be erased.
     """
     added = [*(at for _, at in list_links(entry.item) if at), *entry.uploaded_at]
     late = [] if entry.is_withheld else list(filter(brief.around.papers.is_late, added))
-    lines = _count_by_day("papers-added-late", late, brief, words, in_full=in_full)
-    return [*lines, *describe_withdrawals(entry, brief, words, in_full=in_full)]
+    return [*_count_by_day("papers-added-late", late, brief, words), *describe_withdrawals(entry, brief, words)]
 
 
-def describe_withdrawals(entry: ItemBrief, brief: MeetingBrief, words: Words, *, in_full: bool = False) -> list[str]:
-    times = [] if entry.is_withheld else list_withdrawals(entry.item)
-    return _count_by_day("papers-withdrawn", times, brief, words, in_full=in_full)
+def describe_withdrawals(entry: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
+    return _count_by_day("papers-withdrawn", [] if entry.is_withheld else list_withdrawals(entry.item), brief, words)
 
 
-def _count_by_day(
-    key: str, times: Iterable[datetime], brief: MeetingBrief, words: Words, *, in_full: bool
-) -> list[str]:
-    days = Counter((words.date if in_full else words.past)(at, brief.meeting.zone) for at in sorted(times))
+def _count_by_day(key: str, times: Iterable[datetime], brief: MeetingBrief, words: Words) -> list[str]:
+    days = Counter(words.past(at, brief.meeting.zone) for at in sorted(times))
     return [words.say(key, count=count, day=day) for day, count in days.items()]
 
 
 def offer_update(brief: MeetingBrief, words: Words) -> list[Block]:
-    """Return the button that tells members of changes, unless something else must be sent or agreed first."""
-    is_due = brief.sitting.agenda_edited_at is not None and not (brief.around.papers.sends or needs_agreement(brief))
+    """Return the button that tells members of changes, unless they must be agreed first."""
+    is_changed = brief.sitting.agenda_edited_at is not None or brief.around.papers.are_unsent
+    is_due = is_changed and not needs_agreement(brief)
     can_send = brief.reader is not None and brief.reader.edits_agenda
     return [button("agenda.send", words.say("button-send-update"), brief.meeting.id)] if is_due and can_send else []
 
@@ -164,10 +175,15 @@ def render_papers(brief: MeetingBrief, papers: Sequence[ItemPaper], words: Words
 
 def _render_paper(brief: MeetingBrief, paper: ItemPaper, words: Words) -> list[Block]:
     title, value = own(paper.upload.title, TITLE), f"{brief.meeting.id} {paper.item} {paper.upload.id}"
+    if paper.minutes_of:
+        value = f"{brief.meeting.id} {paper.minutes_of}"
     apart = "upload-not-in-pack.no-room" if paper.left_out == "no-room" else "upload-not-in-pack"
     apart = "" if paper.is_in_pack else words.say(apart)
-    facts = join_facts(describe_file(paper.upload, words), describe_added(paper.upload.added_at, brief, words), apart)
+    added = "" if paper.minutes_of else describe_added(paper.upload.added_at, brief, words)
+    facts = join_facts(describe_file(paper.upload, words), added, apart)
     lines = [title, facts, "" if paper.is_open else words.say("upload-confidential")]
+    if paper.minutes_of:
+        return [section(*lines, accessory=row_button("papers.minutes", "button-file", value, title, words))]
     download = row_button("papers.get", "button-file", value, title, words)
     if paper.item not in brief.around.papers.mine or not paper.upload.item:
         return [section(*lines, accessory=download)]

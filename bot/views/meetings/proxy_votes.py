@@ -26,7 +26,7 @@ from bot.views.components.blocks import (
     rich,
     section,
 )
-from bot.views.components.cover import MAX_NAME_LENGTH
+from bot.views.components.cover import MAX_NAME_LENGTH, describe_meeting_reserve
 from bot.views.components.form import Field, question
 from bot.views.components.message_parts import Data, renders, text_of
 from bot.views.meetings.apologies import render_about_meeting, render_apologies
@@ -214,14 +214,15 @@ def render_receipt(brief: MeetingBrief, data: Data, words: Words) -> Message:
     if separated := next((entry for entry in brief.items if entry.item.id == data.get("separated")), None):
         lead = words.say("sub-item-separated")
         blocks.insert(0, section(words.say("sub-item-separated.vote", title=listed_title(separated, brief, words))))
-    return render_about_meeting(brief, words, lead, [*apologies, *notes], *blocks, *apology_rows)
+    return render_about_meeting(brief, words, lead, list(dict.fromkeys([*apologies, *notes])), *blocks, *apology_rows)
 
 
 def _describe_rest(proxy: OwnProxyCover, brief: MeetingBrief, words: Words) -> str:
     key = f"proxy-votes-rest-{proxy.rest if proxy.rest in (FREE, NO_VOTE) else 'set'}"
     if proxy.mandate.holder is None:
         return words.say(f"{key}.unheld")
-    return words.say(key, who=_name(brief, proxy.mandate.person))
+    reserve = describe_meeting_reserve(brief.around.absent.get(proxy.mandate.seat), brief.names, words)
+    return reserve or words.say(key, who=_name(brief, proxy.mandate.person))
 
 
 def render_lodged(lodged: Sequence[LodgedVotes], words: Words) -> list[Block]:

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
+from bot.services.agenda.items import name_action
 from bot.services.briefs.meeting import MeetingBrief
 from bot.services.minutes.action_log import PAGE_SIZE, ActionLine, ActionLog
 from bot.services.minutes.actions import WORDS_LIMIT, Arising
@@ -26,13 +27,14 @@ from bot.views.components.blocks import (
 from bot.views.components.form import Field, question
 from bot.views.components.labels import marked
 from bot.views.components.message_parts import Data, renders, text_of
-from bot.views.meetings.items import numbered_title
+from bot.views.meetings.items import TITLE, numbered_title
 from bot.views.meetings.notice import render_message, which
 from bot.views.meetings.quorum import partners_away
-from storage.facts import EVERYONE, ActionPoint, MinutesState
+from storage.facts import EVERYONE, ActionPoint, AgendaItem, MinutesState
 from storage.facts.acts import REPEATED
 
 ACTION = 500
+_WITH_ITEM = ACTION + TITLE
 
 LOG_CALLBACK = "page.actions"
 
@@ -44,9 +46,10 @@ _WAS_TICKED = "+"
 """Ends the value of a box that was drawn ticked. Only what the reader changes is saved, so two people can tick."""
 
 
-def point(action: ActionPoint, words: Words) -> str:
-    """Describe an action in one line, with its owner, its due date and whether it is done."""
-    line, day = own(action.words, ACTION), words.due(date.fromisoformat(action.due)) if action.due else ""
+def point(action: ActionPoint, words: Words, item: AgendaItem | None = None) -> str:
+    """Describe an action in one line, with any `item`, its owner, its due date and whether it is done."""
+    line = own(name_action(action, item), _WITH_ITEM)
+    day = words.due(date.fromisoformat(action.due)) if action.due else ""
     if action.owner:
         who = words.say("action-all-members") if action.owner == EVERYONE else person(action.owner)
         line = words.say("action-line-due" if day else "action-line", words=line, who=who, day=day)
@@ -65,9 +68,11 @@ def action_given(brief: MeetingBrief, data: Data, words: Words) -> Message | Non
     if ended := text_of(data, "ended"):
         title = own(action.words, ACTION) if action else ""
         return render_message(brief, words, words.say(f"headline-action-{ended}"), title=title)
-    if action is None:
-        return None
-    title, lines = own(action.words, ACTION), [words.say("action-kept")] if action.position else []
+    if action is None:  # Its owner may have been barred from its item.
+        has_part_two = any(entry.item.confidential is not None for entry in brief.items)
+        return render_message(brief, words, words.say("headline-action-reassigned")) if has_part_two else None
+    item = next((entry.item for entry in brief.items if entry.item.id == action.item and not entry.is_withheld), None)
+    title, lines = own(name_action(action, item), _WITH_ITEM), [words.say("action-kept")] if action.position else []
     if action.done_at is not None:
         return render_message(brief, words, words.say("headline-action-done"), lines, title=title)
     headline = words.say("headline-action")
@@ -218,7 +223,7 @@ def _list_controls(log: ActionLog, position: Position, words: Words) -> Iterator
 
 
 def _render_row(line: ActionLine, log: ActionLog, words: Words) -> Block:
-    summary = point(line.action, words)
+    summary = point(line.action, words, line.item)
     labels = (strong(line.number) if line.number else "", words.say("action-late") if line.late else "")
     facts = [own(line.body.name, LABEL)] if log.has_several_bodies else []
     facts += [words.say("action-confidential")] if line.is_confidential else []

@@ -36,7 +36,7 @@ from bot.views.decisions.confirming import describe_cost_answer
 from bot.views.meetings.confidentiality import mark
 from bot.views.meetings.notice import heading, minutes_button, render_message, which
 from bot.views.minutes.corrections import untranslated
-from bot.views.minutes.own_minutes import list_download_buttons, own_file_button, render_file_status
+from bot.views.minutes.own_minutes import list_download_buttons, list_routes, own_file_button, render_file_status
 from bot.views.papers.layout import NAME, runs
 from bot.views.papers.minute_parts import describe_outside_approval
 from bot.views.papers.minute_summaries import in_short
@@ -139,11 +139,9 @@ def minutes(brief: MeetingBrief, words: Words, said: str = "") -> Block:
     row: list[Block] = []
     closed = brief.sitting.state == "closed"
     if reader is not None and closed and not brief.sitting.has_approved_minutes:
-        row += [correct_button(brief, words)] if reader.may_run else []
+        row += [*list_routes(brief, words), correct_button(brief, words)] if reader.may_run else []
         if reader.may_run and state == "none":
-            row.append(minutes_button("send", brief.meeting.id, words))
             blocks += [context(warning) for warning in untranslated(brief, words)]
-        row += [own_file_button(brief.meeting.id, words)] if reader.may_run and brief.file is None else []
         if reader.belongs:
             row.append(button("minutes.correct", words.say("title-correct"), brief.meeting.id))
     if closed:
@@ -195,7 +193,7 @@ def ready(brief: MeetingBrief, data: Data, words: Words) -> Message:
         elif data.get("is_confirmed"):
             headline = "headline-minutes-confirmed"
         lines += untranslated(brief, words)
-        buttons += [upload, primary(minutes_button("send", meeting, words)), correct_button(brief, words)]
+        buttons = [*list_routes(brief, words), *buttons, correct_button(brief, words)]
     elif state == "draft":
         buttons += [correct_button(brief, words), *([upload] if brief.file is not None else [])]
     if brief.around.copying is not None and brief.around.copying.missing:
@@ -230,7 +228,7 @@ def draft(brief: MeetingBrief, data: Data, words: Words) -> Message:
     show = button("minutes.show", words.say("title-minutes"), brief.meeting.id)
     correct = button("minutes.correct", words.say("title-correct"), brief.meeting.id)
     if download := list_download_buttons(brief, words):
-        buttons = [*download, correct, show]
+        buttons = [download[0], correct, *download[1:], show]
     else:
         buttons = [primary(show), correct, file_button("minutes", brief.meeting.id, words)]
     return render_message(brief, words, words.say("headline-check-minutes"), [words.say("minutes-please")], buttons)

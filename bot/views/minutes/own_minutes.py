@@ -1,6 +1,7 @@
 """Render the forms, buttons and message for a secretary's own file of minutes."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 
 from bot.documents.writers.uploads import MAX_MEGABYTES
 from bot.services.briefs.meeting import MeetingBrief
@@ -22,14 +23,19 @@ from bot.views.components.blocks import (
     rich,
     section,
 )
+from bot.views.components.documents import block_of
 from bot.views.components.form import Field, question
 from bot.views.components.message_parts import renders
 from bot.views.decisions.opening import describe_file
 from bot.views.meetings.items import cite_items, is_named_by_heading
-from bot.views.meetings.notice import render_message, which
+from bot.views.meetings.notice import minutes_button, render_message, which
+from bot.views.minutes.actions import point
+from bot.views.papers.minute_summaries import in_short
 
 TITLE = 100
 MAX_NAMED = 30
+MAX_ACTIONS = 40
+UPLOAD_FORM = "minutes.own"
 
 
 def own_file_button(meeting: str, words: Words, *, has_file: bool = False, correction: str = "") -> Block:
@@ -39,10 +45,19 @@ def own_file_button(meeting: str, words: Words, *, has_file: bool = False, corre
 
 
 def list_download_buttons(brief: MeetingBrief, words: Words) -> list[Block]:
-    """Return the button that delivers the file and the note in one press, if the minutes are a file."""
+    """Return the buttons that deliver the file and Quorate's note, if the minutes are a file."""
     if brief.file is None or brief.file.is_erased:
         return []
-    return [primary(button("minutes.download", words.say("button-download-minutes"), brief.meeting.id))]
+    download = primary(button("minutes.download", words.say("button-download-minutes"), brief.meeting.id))
+    return [download, button("minutes.note", words.say("button-minutes-note"), brief.meeting.id)]
+
+
+def list_routes(brief: MeetingBrief, words: Words) -> list[Block]:
+    """Return the ways to get the minutes out. The first two are for minutes that are still Quorate's own text."""
+    meeting = brief.meeting.id
+    edit = [primary(button("minutes.word", words.say("button-edit-in-word"), meeting)), own_file_button(meeting, words)]
+    send = [minutes_button("send", meeting, words)] if brief.sitting.minutes == "none" else []
+    return [*edit, *send] if brief.file is None else send
 
 
 def render_file_status(brief: MeetingBrief, words: Words) -> list[Block]:
@@ -108,6 +123,7 @@ def render_upload_form(brief: MeetingBrief, contents: Contents, words: Words, co
     hint = words.say("minutes-file-field.hint", most=MAX_MEGABYTES)
     blocks = [
         which(brief, words),
+        *_list_record(brief, words),
         form.file(Field(name="file", label=words.say("minutes-file-field"), hint=hint), *ENDINGS),
     ]
     if correction:
@@ -122,7 +138,27 @@ def render_upload_form(brief: MeetingBrief, contents: Contents, words: Words, co
         blocks.append(
             actions("quorate-draft", asking_first(button("minutes.drop-file", label, brief.meeting.id), *texts))
         )
-    return form.sheet("minutes.own", "own-minutes", blocks, words, about=f"{brief.meeting.id} {correction}".strip())
+    return form.sheet(UPLOAD_FORM, "own-minutes", blocks, words, about=f"{brief.meeting.id} {correction}".strip())
+
+
+def _list_record(brief: MeetingBrief, words: Words) -> list[Block]:
+    """List Part I's decisions and actions, because one that was added only in Word would never reach the log."""
+    part_one = {entry.item.id for _, entry in brief.part_one}
+    recorded = [point(action, words) for action in brief.actions if not action.item or action.item in part_one]
+    if len(recorded) > MAX_ACTIONS:
+        recorded[MAX_ACTIONS:] = [words.say("paper-more", count=len(recorded) - MAX_ACTIONS)]
+    if closed := sum(bool(action.item) and action.item not in part_one for action in brief.actions):
+        recorded.append(words.say("minutes-file-record.part-two", count=closed))
+    listed = bullets(recorded) if recorded else paragraph(words.say("minutes-file-record.no-actions"))
+    decided = in_short(
+        replace(brief, actions=()), words, is_abridged=len(part_one) > MAX_NAMED, is_current=True, most=TITLE
+    )
+    return [
+        section(words.say("minutes-file-record")),
+        block_of(decided),
+        rich(paragraph(words.say("paper-actions"), bold=True), listed),
+        actions("record", button("meeting.action", words.say("title-action"), brief.meeting.id)),
+    ]
 
 
 def render_keep_form(brief: MeetingBrief, contents: Contents, words: Words) -> Block:

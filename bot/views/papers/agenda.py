@@ -5,7 +5,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
-from bot.documents.model import Bullets, Heading, Para, Run, Table
+from bot.documents.model import Heading, Para, Run, Table
 from bot.documents.model.paper import Paper, Part, Runs
 from bot.rules.parsing.text import get_host
 from bot.services.agenda.items import list_links
@@ -93,22 +93,19 @@ def papers_of(text: str) -> list[tuple[str, str]]:
 def _build(brief: MeetingBrief, kind: str, enclosures: dict[str, Paper], uploaded: Uploaded, words: Words) -> Paper:
     """Build the agenda or pack, with confidential items on the marked pages of Part II.
 
-    Part I gives only the number or letter, and the reason, of a confidential item.
+    Part I has a confidential item in its place, with only what everyone sees of it.
     """
     parts: list[Part] = [*build_lead(brief.body, words), *list_time_and_venue(brief, words)]
     if chair := brief.holders.get(brief.stand_in or brief.terms.chair or ""):
         parts.append(Para(runs=labelled(words.say("paper-chair"), person(chair), words)))
     parts += [*list_opening_words(brief, words), _make_heading("items", words)]
-    parts += _tabulate(brief.part_one, brief, words) if brief.agenda else [make_sentence("paper-items-none", words)]
-    if brief.part_two:
-        parts.append(Heading(level=2, runs=runs(words.say("minute-part-two"), words)))
-        named = (entry for _, entry in brief.part_two if not is_named_by_heading(entry, brief))
-        parts.append(Bullets(items=tuple(_mention(entry, brief, words) for entry in named)))
+    named = [(number, entry) for number, entry in brief.agenda if not is_named_by_heading(entry, brief)]
+    parts += _tabulate(named, brief, words, is_public=True) or [make_sentence("paper-items-none", words)]
     parts += [make_sentence("paper-declare", words)] if brief.sitting.state == "called" else []
     parts += _list_actions(brief, words, part_two=False)
 
     readable = [(number, entry) for number, entry in brief.part_two if not entry.is_withheld]
-    private = [*_tabulate(readable, brief, words), *_list_actions(brief, words, part_two=True)]
+    private = [*_tabulate(readable, brief, words, is_public=False), *_list_actions(brief, words, part_two=True)]
     if kind == "pack":
         parts += _build_pack(brief.part_one, brief, enclosures, uploaded, words)
         private += _build_pack(readable, brief, enclosures, uploaded, words)
@@ -128,26 +125,25 @@ def _describe_status(brief: MeetingBrief, words: Words) -> str:
     return words.say("paper-status-agenda", day=words.date(agreed, brief.meeting.zone))
 
 
-def _mention(entry: ItemBrief, brief: MeetingBrief, words: Words) -> Runs:
-    item = cite_item(entry.item.id, brief, words)
-    reason = own(entry.confidential or "", REASON).removesuffix(".")
-    if not reason:
-        return runs(words.say("agenda-confidential-number", item=item), words)
-    return runs(words.say("agenda-confidential-item", item=item, reason=reason), words)
+def _name_closed(entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    public = own(entry.confidential or "", REASON).removesuffix(".")
+    if letter := brief.labels[entry.item.id].letter:
+        public = words.say("item-lettered" if public else "item-lettered.alone", letter=letter, text=public)
+    return words.say("item-closed", title=public or words.say("minute-confidential-item"))
 
 
-def _tabulate(items: Numbered, brief: MeetingBrief, words: Words) -> list[Part]:
+def _tabulate(items: Numbered, brief: MeetingBrief, words: Words, *, is_public: bool) -> list[Part]:
     """Return a table with a row for each item. A column with nothing in it is left out."""
-    starts = _list_start_times(brief, words)
-    rows = [
-        {
-            "number": _format_number(brief.label(number)),
-            "item": add_letter(_describe(entry, words), entry, brief, words),
-            "presenter": person(entry.item.presenter) if entry.item.presenter else "",
-            "time": _describe_time(entry, starts.get(entry.item.id, ""), words),
-        }
-        for number, entry in items
-    ]
+    starts, rows = _list_start_times(brief, words), []
+    for number, entry in items:
+        row = dict.fromkeys(_WIDTHS, "") | {"number": _format_number(brief.label(number))}
+        if is_public and entry.confidential is not None:
+            row["item"] = _name_closed(entry, brief, words)
+        else:
+            row["item"] = add_letter(_describe(entry, words), entry, brief, words)
+            row["presenter"] = person(entry.item.presenter) if entry.item.presenter else ""
+            row["time"] = _describe_time(entry, starts.get(entry.item.id, ""), words)
+        rows.append(row)
     if not rows:
         return []
     widths = {name: width for name, width in _WIDTHS.items() if any(row[name] for row in rows)}
@@ -214,7 +210,7 @@ def _build_pack(
     details = [
         part
         for _, entry in items
-        for part in _build_item_details(entry, brief, words, is_enclosed=entry.item.id in enclosures)
+        for part in _build_item_details(entry, brief, uploaded, words, is_enclosed=entry.item.id in enclosures)
     ]
     parts: list[Part] = [Heading(level=1, runs=runs(words.say("agenda-item-details"), words))] if details else []
     parts += [
@@ -245,7 +241,9 @@ def _make_anchor(number: int, position: int = 0) -> int:
     return number * 1000 + position
 
 
-def _build_item_details(entry: ItemBrief, brief: MeetingBrief, words: Words, *, is_enclosed: bool) -> list[Part]:
+def _build_item_details(
+    entry: ItemBrief, brief: MeetingBrief, uploaded: Uploaded, words: Words, *, is_enclosed: bool
+) -> list[Part]:
     """Return an item's details under its title, or nothing if its row on the agenda says everything."""
     about = entry.about
     parts: list[Part] = []
@@ -262,7 +260,9 @@ def _build_item_details(entry: ItemBrief, brief: MeetingBrief, words: Words, *, 
         names = words.listing([person(guest) for guest in entry.invited])
         parts.append(Para(runs=runs(f"{words.say('item-invited', names=names)}.", words)))
     if is_enclosed:
-        parts.append(make_sentence("agenda-enclosed-below", words))
+        files = (paper.upload.id for paper in uploaded.papers if paper.item == entry.item.id and paper.minutes_of)
+        is_apart = any(file not in uploaded.joined for file in files)
+        parts.append(make_sentence("agenda-minutes-apart" if is_apart else "agenda-enclosed-below", words))
     elif entry.minutes_of is not None and not entry.minutes_sent:
         parts.append(make_sentence("agenda-minutes-unsent", words))
     title = numbered_title(entry, brief, words, is_alone=True)

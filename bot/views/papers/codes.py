@@ -158,7 +158,8 @@ def classify_note(meeting: MeetingLog) -> str | None:
         return "unconfirmed"
     if meeting.added:
         return "added"
-    return None if meeting.decisions or meeting.withheld or meeting.listed_earlier or meeting.awaited else "nil"
+    business = (meeting.decisions, meeting.withheld, meeting.listed_earlier, meeting.awaited, meeting.stopped)
+    return None if any(business) else "nil"
 
 
 # Results in the words that releases have fixed, for exports and the first layout of minutes. Never reword them.

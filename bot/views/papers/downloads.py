@@ -6,12 +6,12 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import partial
-from typing import Any, Literal
+from typing import Any, Literal, cast
 
 from bot.documents.model import Book, Paper
 from bot.documents.model.kept import unpacked
 from bot.exports import for_export
-from bot.services.briefs.documents import OF_REGISTERS, Document, DocumentBrief
+from bot.services.briefs.documents import OF_REGISTERS, WITH_PART_ONE, Document, DocumentBrief
 from bot.services.briefs.editions import NoticeBrief
 from bot.services.briefs.meeting import MeetingBrief
 from bot.services.documents.downloads import Offer
@@ -45,7 +45,7 @@ from bot.views.papers.financial_log import financial_log
 from bot.views.papers.layout import NAME, add_verification_code, list_redrafts, paper_of, redraft, runs
 from bot.views.papers.parent_reports import report
 from bot.views.papers.registers import registers
-from bot.views.papers.stored_minutes import current_minutes
+from bot.views.papers.stored_minutes import current_minutes, get_words_of
 from bot.views.papers.workbooks import earlier_workbook, name_currency
 from storage.facts import MinutesState
 
@@ -56,6 +56,8 @@ OF_TABLES: tuple[Form, ...] = ("workbook", "csv", "json")
 
 MAX_OPTION_NAME, MAX_OPTIONS = 30, 100
 PARTS, PART_ONE, BOTH_PARTS = "parts", "one", "both"
+LOG_PARTS = "log-parts"
+"""A log has its own field, so that its preset answer is never kept for the minutes."""
 OF_DAYS = frozenset(OF_REGISTERS)
 """The documents that cover any period chosen by the user."""
 
@@ -113,6 +115,8 @@ def drawn(brief: DocumentBrief, words: Words, joined: Collection[str] = (), link
     match brief.document:
         case Document.PAPER:
             render = _describe_upload
+        case Document.MINUTES if brief.is_for_editing:
+            return minutes.build_for_editing(cast("MeetingBrief", brief.about), words)
         case Document.PACK if brief.enclosures or brief.uploads:
             render = partial(agenda.pack, enclosures=brief.enclosures, uploaded=uploaded)
         case Document.AGENDA if brief.uploads:
@@ -160,7 +164,7 @@ def file_name(brief: DocumentBrief, words: Words, ending: str, *, is_original: b
         label += f"-{words.say('download-name-confidential')}" if file.is_suspended else ""
     elif brief.part_two:
         label += f"-{words.say('download-name-both-parts')}"
-    elif isinstance(brief.about, MeetingBrief) and brief.about.part_two:
+    elif brief.part_one or (isinstance(brief.about, MeetingBrief) and brief.about.part_two):
         label += f"-{words.say('download-name-part-one')}"
     elif isinstance(brief.about, FinancialLog | Registers | NoticeBrief) and brief.about.is_confidential:
         label += f"-{words.say('download-name-confidential')}"
@@ -210,7 +214,7 @@ def asking(
     if chosen.years:
         blocks.append(_ask_for_year(chosen, typed.get("year", ""), words))
     if chosen.has_part_two:
-        blocks.append(_ask_for_parts(words))
+        blocks.append(_ask_for_parts(chosen, words))
     forms = DOCUMENTS[chosen.document].forms
     if chosen.document is Document.EVIDENCE:
         blocks.append(rich(paragraph(f"{words.say('evidence-for-whom')}.")))
@@ -238,12 +242,13 @@ def _name_year(year: int, start_month: int, words: Words) -> str:
     return words.say("file-year-choice", first=str(year), last=f"{(year + 1) % 100:02}")
 
 
-def _ask_for_parts(words: Words) -> Block:
+def _ask_for_parts(offer: Offer, words: Words) -> Block:
     choices = [
         (PART_ONE, words.say("download-part-one"), ""),
         (BOTH_PARTS, words.say("download-both-parts"), words.say("download-both-parts.gloss")),
     ]
-    return form.picked(form.Field(name=PARTS, label=words.say("download-parts")), choices, entered=PART_ONE)
+    name, preset = (LOG_PARTS, BOTH_PARTS) if offer.document in WITH_PART_ONE else (PARTS, PART_ONE)
+    return form.picked(form.Field(name=name, label=words.say("download-parts")), choices, entered=preset)
 
 
 def _label_offer(offer: Offer, words: Words, *, several: bool) -> str:
@@ -266,10 +271,16 @@ def title_of(brief: DocumentBrief, document: Paper | Book) -> str:
     return f"{document.title}: {document.subtitle}" if isinstance(document, Paper) else document.title
 
 
-def comment(documents: Sequence[Paper | Book], changed: str = "") -> str:
+def name_document(brief: DocumentBrief, document: Paper | Book, *, has_original: bool) -> str:
+    """Return what a delivery is called. The text that goes with a secretary's own file is only its note."""
+    if has_original and brief.document is Document.MINUTES and isinstance(document, Paper):
+        return get_words_of(document).say("document-minutes")
+    return document.title
+
+
+def comment(brief: DocumentBrief, first: Paper | Book, changed: str, *, has_original: bool) -> str:
     """Return the text posted above uploaded files: the body, title, status and what has changed."""
-    first = documents[0]
-    heading = f"{first.body}: {first.title}"
+    heading = f"{first.body}: {name_document(brief, first, has_original=has_original)}"
     heading = f"{heading}. {first.status}." if isinstance(first, Paper) and first.status else f"{heading}."
     return escape("\n".join(filter(None, (heading, changed))))
 

@@ -310,6 +310,10 @@ def _describe_meeting(meeting: MeetingLog, words: Words) -> str | None:
     later = [sentence for entry in meeting.lines for sentence in describe_changes(entry, words)]
     later += [words.say("log-change-unconfirmed", ref=ref) for ref in meeting.awaited]
     later += [words.say("log-listed-earlier", refs=earlier)] if earlier else []
+    if meeting.stopped:
+        later.append(
+            words.say("log-stopped" if meeting.day else "log-stopped-heard", refs=words.listing(meeting.stopped))
+        )
     parts = (*describe_disputed(meeting.disputed, words), other_years, withheld)
     if later and note:
         note = words.say("full-stop", sentence=note.removesuffix("."))

@@ -11,6 +11,7 @@ from bot.documents.model.paper import Part
 from bot.rules.terms.offices import is_named_after_office, list_own_seats, map_attached_offices, map_second_seats
 from bot.rules.terms.parts import Terms
 from bot.services.briefs.meeting import MeetingBrief
+from bot.services.matters.headings import get_sort_key
 from bot.services.participants.attendance import Stay
 from bot.services.participants.body_roles import list_numbered_seats, list_ordinary_seats
 from bot.services.participants.meeting_roles import JUST_AFTER
@@ -368,7 +369,9 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
         moment for moment in moments if (since is None or since <= moment.at) and (until is None or moment.at <= until)
     ]
     attended = {moment.number for moment in between if any(stay.covers(moment.at) for stay in stays)}
-    if missed := _list_missed(stays, between, attended, brief):
+    missed = _list_missed(stays, between, attended, brief)
+    is_clear = _is_one_run(between, moments, brief, has_left=until is not None)
+    if missed and is_clear:
         details.append(words.say("minute-missed-items", items=cite_positions(missed, brief, words)))
     if until is not None:
         key = "minute-until" if stays[-1].handed_over or stays_on else "minute-left"
@@ -378,7 +381,31 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
             details.append(_say_with_time(f"{key}-{when}", until if is_timed else None, brief, words, **facts))
         else:
             details.append(_say_with_time(key, until if is_timed else None, brief, words))
+    if not is_clear and (missed := sorted({*missed, *_select_business(moments, brief)} - attended)):
+        details.append(words.say("minute-missed-items.all", items=cite_positions(missed, brief, words)))
     return details
+
+
+def _select_business(moments: Sequence[Moment], brief: MeetingBrief) -> set[int]:
+    """The declarations are left out, because they can be marked as finished after later items."""
+    business = (number for number, entry in brief.agenda if entry.item.kind is not ItemKind.DECLARATIONS)
+    return {moment.number for moment in moments}.intersection(business)
+
+
+def _is_one_run(between: Sequence[Moment], moments: Sequence[Moment], brief: MeetingBrief, *, has_left: bool) -> bool:
+    """Return whether "from item 3" and "after item 5" cover just the items that were taken in `between`."""
+    business = _select_business(moments, brief)
+    attended = [moment.number for moment in between if moment.number in business]
+    if not attended:
+        return True
+    ranks, key = {}, tuple[int, ...]()
+    for number, _ in brief.agenda:
+        label = brief.label(number)
+        key = (label.is_numbered and get_sort_key(label.cited)) or key
+        ranks[number] = (key, number)
+    first = min(ranks.values()) if between[0] == moments[0] else ranks[attended[0]]
+    last = ranks[between[-1].number] if has_left else max(ranks.values())
+    return {number for number in business if first <= ranks[number] <= last} == set(attended)
 
 
 def _describe_first_arrival(stay: Stay, brief: MeetingBrief, words: Words) -> list[str]:
@@ -518,6 +545,8 @@ def _describe_quorum(brief: MeetingBrief, words: Words) -> str:
         return quorum_line(brief, quorum, words, over=True, throughout=throughout)
     if stayed == quorum.present:
         quorum = quorum._replace(present=_count_roles(present, brief) if throughout else stayed)
+        if quorum.present > stayed and quorum.met and quorum.needed:  # They may never all have been there at once.
+            return words.say("minute-quorum-attended", attended=quorum.present, needed=quorum.needed)
         return quorum_line(brief, quorum, words, over=True, throughout=throughout)
     # The quorum can count a proxy, or leave out a member who has no vote.
     met = f"{'' if throughout and stayed == len(present) else 'was-'}{'yes' if quorum.met else 'no'}"

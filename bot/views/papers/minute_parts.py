@@ -18,7 +18,7 @@ from bot.rules.terms.parts import Terms
 from bot.services.briefs.items import ItemBrief
 from bot.services.briefs.meeting import MeetingBrief
 from bot.services.checks.visibility import Readers
-from bot.services.matters.headings import get_sort_key, list_headings
+from bot.services.matters.headings import list_headings
 from bot.services.participants.meeting_facts import list_item_times
 from bot.text import Words, body_words, clean, linked, person, title_of
 from bot.views.papers.layout import find_other_language, runs
@@ -128,10 +128,12 @@ def sort_as_taken(items: Sequence[tuple[int, ItemBrief]], brief: MeetingBrief) -
     """Return numbered items in the order in which they were first taken.
 
     A heading with no motion comes before its parts. An item with no time, such as one that was not reached, goes where
-    it best fits the agenda's order. A part with no time stays after the line above it.
+    it best fits the agenda's order. A part with no time stays after the line above it. The declarations count as having
+    no time, because a later item's motion can finish them.
     """
     by_number = dict(items)
-    order = list(dict.fromkeys(moment.number for moment in list_moments(brief) if moment.number in by_number))
+    timed = {number for number, entry in items if entry.item.kind is not ItemKind.DECLARATIONS}
+    order = list(dict.fromkeys(moment.number for moment in list_moments(brief) if moment.number in timed))
     mains = _map_main_items(items)
     for number, entry in reversed(items):
         own = (
@@ -149,22 +151,6 @@ def sort_as_taken(items: Sequence[tuple[int, ItemBrief]], brief: MeetingBrief) -
             )
         above = number
     return [(number, by_number[number]) for number in order]
-
-
-def place_part_two(items: Sequence[tuple[int, ItemBrief]], brief: MeetingBrief) -> list[tuple[int, ItemBrief]]:
-    """Move each confidential item that was left until later back to where its number belongs. Part I only cites it."""
-    labels = brief.labels
-    keys = {ident: get_sort_key(label.cited) if label.is_numbered else () for ident, label in labels.items()}
-    placed: list[tuple[int, ItemBrief]] = []
-    for number, entry in items:
-        key, at = keys[entry.item.id], len(placed)
-        earlier = [keys[other.item.id] for _, other in placed]
-        if entry.confidential is not None and key and any(other > key for other in earlier):
-            before = max((other for other in earlier if other and other <= key), default=None)
-            start = 0 if before is None else earlier.index(before) + 1
-            at = next((place for place in range(start, len(placed)) if earlier[place]), at)
-        placed.insert(at, (number, entry))
-    return placed
 
 
 def _map_main_items(items: Sequence[tuple[int, ItemBrief]]) -> dict[int, int]:

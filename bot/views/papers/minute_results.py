@@ -17,6 +17,7 @@ from bot.rules.terms.parts import Terms, as_for
 from bot.services.briefs.items import ItemBrief, PutBrief
 from bot.services.briefs.meeting import MeetingBrief
 from bot.services.matters.headings import is_done_with_heading, list_parts
+from bot.services.matters.kept_out import NO_OUTCOME
 from bot.services.meetings.running import is_split
 from bot.services.results.disputes import Dispute
 from bot.services.results.doubts import Undecided
@@ -33,8 +34,8 @@ from bot.views.decisions.status import (
     describe_settling,
     describe_status,
     describe_successor,
+    minute_dispute,
     name_objectors,
-    way_out,
 )
 from bot.views.decisions.tallies import (
     TIES,
@@ -48,6 +49,7 @@ from bot.views.decisions.tallies import (
     explains_result,
 )
 from bot.views.decisions.wording import quote_reason, who_was
+from bot.views.meetings.financial_log import awaits_answer
 from bot.views.meetings.forms import describe_support
 from bot.views.meetings.items import cite_item, cite_items, classify_ratification
 from bot.views.papers.layout import NAME, labelled, runs, typed
@@ -95,9 +97,16 @@ def group_results(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[li
             # A proposer who had a line to themselves could be taken to have moved every motion below it.
             result = replace(result, runs=(*runs(support, words), Run(words=" "), *result.runs))
             lead_up.remove(support)
+        details += _note_doubt(put.decision.id, brief, words)
+        if details and isinstance(result, Para):
+            result = replace(result, keep_with_next=True)  # They may bar spending.
         groups.append([*_make_paragraph(lead_up, words), result, *details])
-    groups.append(_list_outcome(item, brief, words))
+    groups.append([*_list_outcome(item, brief, words), *_note_doubt(item.item.id, brief, words)])
     return [[_drop_reference(part, item) for part in group] for group in groups if group]
+
+
+def _note_doubt(entry: str, brief: MeetingBrief, words: Words) -> list[Part]:
+    return _make_paragraph([words.say("minute-subject-to-confirmation")] if entry in brief.to_confirm else [], words)
 
 
 def _drop_reference(part: Part, item: ItemBrief) -> Part:
@@ -217,10 +226,7 @@ def _describe_rule_answers(item: ItemBrief, terms: Terms, brief: MeetingBrief, w
 
 def is_unanswered(item: ItemBrief, brief: MeetingBrief) -> bool:
     """Return whether the meeting closed with this item's decision still awaiting ratification."""
-    closed, answer = brief.sitting.closed_at, item.ratification
-    if item.item.kind is not ItemKind.RATIFICATION or closed is None or item.answer is not None:
-        return False
-    return answer is None or answer.at > closed
+    return brief.sitting.closed_at is not None and awaits_answer(item, brief)
 
 
 def _is_held_up(item: ItemBrief, brief: MeetingBrief) -> bool:
@@ -411,6 +417,7 @@ def _describe_objections(put: PutBrief, dispute: Dispute | None, brief: MeetingB
     corrected = {denial.seat for denial in dispute.denials if denial.recorded_by}.difference(dispute.seats)
     seats = [] if put.agreed else [seat for seat in _list_objectors(dispute) if seat not in corrected]
     sentences = [words.say("minute-count-corrected", count=len(corrected))] if corrected else []
+    sentences += [words.say("departure-counted")] if dispute.has_leaver else []
     absent = {denial.seat for denial in dispute.denials if denial.kind == "absent"}
     by_proxy = {denial.seat for denial in dispute.denials if denial.of_proxy}
     miscounted = {denial.seat for denial in dispute.denials if denial.kind == "count"}
@@ -578,13 +585,24 @@ def _describe_earlier_decision(item: ItemBrief, decision: Decision, brief: Meeti
     elif item.item.kind is ItemKind.NOTING and item.item.state is ItemState.DONE:
         label = words.say("paper-result", result=words.say("minute-result-noted"))
         details.append(words.say("money-declined") if item.spending and item.spending.declined else "")
-        return [_cite_earlier(label, subject, decision, brief, words), *_make_paragraph(details, words)]
+        return [_cite_earlier(label, subject, decision, brief, words), *_add_dispute(details, item, brief, words)]
     elif item.item.kind is ItemKind.NOTING:
-        return _make_paragraph([_describe_amount(decision, words)], words)
+        return _add_dispute([_describe_amount(decision, words)], item, brief, words)
     else:
         return _make_paragraph([words.say("minute-answered-elsewhere")] if item.ratification else [], words)
     label = words.say("minute-no-decision-on")
-    return [_cite_earlier(label, subject, decision, brief, words), *_make_paragraph(details, words)]
+    return [_cite_earlier(label, subject, decision, brief, words), *_add_dispute(details, item, brief, words)]
+
+
+def _add_dispute(details: list[str], item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
+    """Return the details of a decision that no meeting has ratified or refused, and say if its result is disputed."""
+    is_disputed = item.status is not None and item.status.state is State.DISPUTED
+    if item.dispute is None or not is_disputed or item.ratification is not None:
+        return _make_paragraph(details, words)
+    sentence = minute_dispute(item.dispute, words)
+    if find_dispute(item.dispute, item.disputed_at, brief) is None:
+        return [*_make_paragraph(details, words), *_make_paragraph([words.say("minutes-since", said=sentence)], words)]
+    return _make_paragraph([*details, sentence], words)
 
 
 def _explain_no_answer(item: ItemBrief, words: Words) -> str:
@@ -656,6 +674,7 @@ def _describe_ratification(
         details.append(words.say("ratified-casting-unused") if vote.casting and not vote.casting.choice else "")
         used = {seat: holders[seat] for seat in proxied if proxied[seat]}
         details += _describe_proxies(used, brief, words, voted=voted)
+    details.append(words.say("minute-rescission-refused") if decision.rescinds and not answer.ratified else "")
     if status == "unsigned":
         details.append(words.say("minute-awaits-signature"))
     elif status in ("provisional", "undecided", "vetoed") and item.status is not None:
@@ -691,7 +710,7 @@ def _describe_challenge(dispute: Dispute | None, answer: Ratification, brief: Me
         return ""
     if dispute.overtaken:
         return describe_successor(dispute, words)
-    return words.say("minutes-disputed", way=way_out(dispute, words))
+    return minute_dispute(dispute, words)
 
 
 def _describe_settlements(item: ItemBrief, words: Words) -> list[Part]:
@@ -757,7 +776,11 @@ def _choose_unapproved_ending(item: ItemBrief, brief: MeetingBrief) -> str:
         return "minute-deferred"
     family = (item.item, *list_parts((entry.item for entry in brief.items), item.item.id))
     was_taken = item.has_entry or any(row.first_settled_at or row.state is ItemState.DONE for row in family)
-    return "minutes-item-not-approved" if was_taken or item.put or item.settlements else "item-became-not-taken"
+    return "minutes-item-not-approved" if was_taken or item.put or item.settlements else _choose_blank_ending(item)
+
+
+def _choose_blank_ending(item: ItemBrief) -> str:
+    return "minute-no-outcome" if item.item.progress == NO_OUTCOME else "item-became-not-taken"
 
 
 def _was_only_left_undecided(item: ItemBrief) -> bool:
@@ -786,7 +809,7 @@ def _choose_ending(item: ItemBrief, brief: MeetingBrief) -> str:
         is_answered = item.item.note or (brief.minuted.next is not None and names_next_meeting(item.item.title))
         key = "" if item.put or item.about is not None or item.item.standing or is_answered else "minute-noted"
     elif is_closed and item.answer is None and not (item.decided or item.has_entry or item.item.standing):
-        key = "minute-deferred" if item.put else "item-became-not-taken"
+        key = "minute-deferred" if item.put else _choose_blank_ending(item)
     else:
         key = ""
     return key

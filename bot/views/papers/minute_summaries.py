@@ -1,30 +1,30 @@
 """The summaries in the minutes: the results in short, the actions and the table of spending."""
 
 import re
-from collections.abc import Container, Iterable, Iterator
+from collections.abc import Container, Iterable
 from dataclasses import replace
 from datetime import date
 from zoneinfo import ZoneInfo
 
 from bot.documents.model import Bullets, Para, Table
 from bot.documents.model.paper import Part, Runs
-from bot.rules.days.dates import day_of
+from bot.rules.parsing.text import get_full_title
 from bot.services.briefs.editions import without_later_disputes
 from bot.services.briefs.items import ItemBrief, PutBrief
 from bot.services.briefs.meeting import MeetingBrief
-from bot.services.ledger.budgets import FundingBrief
 from bot.services.ledger.spending import SpendingStatus
 from bot.services.results.status import FINAL, NOT_FINAL, VOID, DecisionStatus, State
 from bot.text import Words, own
 from bot.text.marks import MAX_TEXT_LENGTH
 from bot.views.decisions.funding import add_amounts, add_status
 from bot.views.decisions.status import label_status
+from bot.views.meetings.financial_log import LogEntry, list_log_entries
 from bot.views.meetings.items import cite_item, classify_ratification, item_title, name_ratification, numbered_title
 from bot.views.papers.codes import choose_motion_label, choose_ratification_label
 from bot.views.papers.layout import as_of, labelled, runs, typed
 from bot.views.papers.minute_parts import name_person, sort_as_taken
 from bot.views.papers.minute_results import find_dispute, is_carried_without_cost, is_unanswered
-from storage.facts import ActionPoint, Decision, ItemKind, ItemState
+from storage.facts import ActionPoint, Decision, ItemKind
 
 MAX_ACTION = 900
 _NAMED_OWNERS = re.compile(r"(.+?) (?:to|will) (?!be )")
@@ -298,16 +298,10 @@ def _format_title(decision: Decision, words: Words, most: int, *, is_declined: b
     return words.say("paper-short-declined", title=title) if is_declined else title
 
 
-def build_spending_table(items: Iterable[ItemBrief], brief: MeetingBrief, words: Words) -> list[Part]:
-    """Return the table for these items, or nothing if none of them involves spending."""
-    rows = tuple(
-        _make_spending_row(
-            decision, _name(decision, item, brief, words), result, funding if len(brief.budgets) > 1 else None, words
-        )
-        for item in items
-        for decision, result, funding in _list_decisions(item, brief, words)
-        if decision.names_spending
-    )
+def build_spending_table(brief: MeetingBrief, words: Words, *, part_two: bool = False) -> list[Part]:
+    """Return the table for one part of the minutes, or nothing if that part involves no spending."""
+    entries = (entry for entry in list_log_entries(brief) if _is_in_part(entry, part_two=part_two))
+    rows = tuple(_make_spending_row(entry, brief, words) for entry in entries)
     if not rows:
         return []
     heads = tuple(words.say(f"column-{name}") for name in ("reference", "decision", "amount", "result"))
@@ -316,45 +310,36 @@ def build_spending_table(items: Iterable[ItemBrief], brief: MeetingBrief, words:
     ]
 
 
-def date_balances(brief: MeetingBrief, words: Words, *, is_restated: bool) -> list[str]:
-    """Say when the balances were taken. Those of a late write-up include what was decided since the meeting."""
-    if brief.sitting.closed_at is None:
-        return []
-    zone = ZoneInfo(brief.terms.time_zone)
-    closed = day_of(brief.sitting.closed_at, zone)
-    restated = [words.say("balances-restated")] if is_restated else []
-    if closed == day_of(brief.meeting.held_at, zone):
-        return [words.say("minute-balances-at-close"), *restated]
-    return [words.say("minute-balances-written-up", day=words.plain_day(closed)), *restated]
+def _is_in_part(entry: LogEntry, *, part_two: bool) -> bool:
+    if entry.item is None:
+        return (entry.decision.confidential is not None) == part_two
+    return not entry.item.is_withheld and (entry.item.confidential is not None) == part_two
 
 
-def note_later_amounts(items: Iterable[ItemBrief], brief: MeetingBrief, words: Words) -> list[str]:
-    """Warn if the table for these items gives an amount that is newer than the balances, which are as at the close."""
-    closed_at = brief.sitting.closed_at
-    statuses = (status for item in items for status in (item.spending, *(put.spending for put in item.put)))
-    answered = (status for status in statuses if status and status.answers and status.committed is not None)
-    times = (status.answers[-1].at for status in answered if not status.is_answer_restated)
-    return [words.say("minute-committed-later")] if closed_at and any(at > closed_at for at in times) else []
-
-
-def _list_decisions(
-    item: ItemBrief, brief: MeetingBrief, words: Words
-) -> Iterator[tuple[Decision, str, FundingBrief | None]]:
-    for put in item.put:
+def _describe_result(entry: LogEntry, brief: MeetingBrief, words: Words) -> str:
+    if (put := entry.motion) is not None:
         status = replace(put, dispute=find_dispute(put.dispute, put.disputed_at, brief)).status
         result = words.say("result-carried") if status.is_final else _label(status, words)
-        yield put.decision, add_amounts(result, put.spending, words), put.funding
-    item = replace(item, dispute=find_dispute(item.dispute, item.disputed_at, brief))
-    if item.about is not None and item.answer is not None and item.item.kind is not ItemKind.NOTING:
-        result = name_ratification(item, item.answer, words)
-        spending = (
-            item.spending and replace(item.spending, is_unauthorised=False) if item.about.lacks_cost else item.spending
+        return add_amounts(result, entry.spending, words)
+    if entry.item is None:
+        return add_amounts(_label(entry.status, words), entry.spending, words)
+    item = replace(entry.item, dispute=find_dispute(entry.item.dispute, entry.item.disputed_at, brief))
+    if item.answer is not None and item.item.kind is not ItemKind.NOTING:
+        spending = entry.spending
+        if spending is not None and entry.decision.lacks_cost:
+            spending = replace(spending, is_unauthorised=False)
+        is_unsigned = classify_ratification(item, item.answer) == "unsigned"
+        answer = (
+            words.say("minute-log-subject-to-signature") if is_unsigned else name_ratification(item, item.answer, words)
         )
-        yield item.about, add_status(result, spending, words), item.funding
-    elif item.about is not None and item.status is not None and _is_reported(item, brief):
-        is_answered_later = item.ratification is not None
-        result = words.say("status-ratification") if is_answered_later else _label(item.status, words)
-        yield item.about, add_amounts(result, item.spending, words), item.funding
+        return add_status(answer, spending, words)
+    is_answered_later = item.ratification is not None
+    result = (
+        words.say("minute-log-subject-to-ratification")
+        if is_answered_later
+        else _label(item.status or entry.status, words)
+    )
+    return add_amounts(result, entry.spending, words)
 
 
 def _label(status: DecisionStatus, words: Words) -> str:
@@ -364,26 +349,24 @@ def _label(status: DecisionStatus, words: Words) -> str:
     return words.say("pair", first=carried, second=words.say("cost-not-stated"))
 
 
-def _name(decision: Decision, item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+def _name(entry: LogEntry, brief: MeetingBrief, words: Words) -> str:
     """Give a short title in full, and otherwise the item under which the wording is quoted."""
-    if len(decision.title) <= MAX_TITLE and "\n" not in decision.title:
-        return own(words.called(decision.title))
-    return numbered_title(item, brief, words, is_alone=True)
+    if entry.item is None:
+        return own(words.called(entry.decision.title), MAX_TITLE)
+    title = get_full_title(entry.decision.title)
+    if len(title) <= MAX_TITLE and "\n" not in title:
+        return own(words.called(entry.decision.title))
+    return numbered_title(entry.item, brief, words, is_alone=True)
 
 
-def _is_reported(item: ItemBrief, brief: MeetingBrief) -> bool:
-    """Return whether the meeting noted an earlier decision, or left it to be ratified."""
-    if item.item.kind is ItemKind.NOTING:
-        return item.item.state in (ItemState.ACCEPTED, ItemState.DONE)
-    return is_unanswered(item, brief)
-
-
-def _make_spending_row(
-    decision: Decision, title: str, result: str, funding: FundingBrief | None, words: Words
-) -> tuple[Runs, ...]:
-    """`funding` is given if the reader needs to be told which of several budgets pays."""
+def _make_spending_row(entry: LogEntry, brief: MeetingBrief, words: Words) -> tuple[Runs, ...]:
+    """The budget is named only if the reader needs to be told which of several pays."""
+    decision, funding, title = entry.decision, entry.funding, _name(entry, brief, words)
     amount = words.money(decision.amount_pence) if decision.amount_pence else words.say("paper-money-unnamed")
-    if funding is not None and funding.name:
+    if brief.minuted.budget_count > 1 and funding is not None and funding.name:
         title = words.say("minute-log-budget", title=title, budget=own(funding.name, MAX_TITLE))
+    result = _describe_result(entry, brief, words)
+    if not brief.to_confirm.isdisjoint((decision.id, entry.item.item.id if entry.item else "")):
+        result = f"{words.say('full-stop', sentence=result)} {words.say('minute-subject-to-confirmation.short')}"
     cells = (decision.ref, title, amount, result)
     return tuple(runs(cell, words) for cell in cells)

@@ -20,20 +20,20 @@ from bot.services.briefs.editions import as_recorded, list_awaited, list_awaited
 from bot.services.briefs.items import ItemBrief
 from bot.services.briefs.meeting import MeetingBrief
 from bot.services.checks.visibility import Readers
+from bot.services.matters.headings import list_headings
 from bot.text import Words, body_words, linked, own
 from bot.text.catalogue import choose_urgent_key
 from bot.views.decisions.confirming import quote_rule
-from bot.views.decisions.funding import list_balances
 from bot.views.meetings.items import (
     TITLE,
     add_letter,
     add_number,
     cite_items,
+    get_public_title,
     is_named_by_heading,
     item_title,
     numbered_title,
 )
-from bot.views.meetings.papers import describe_changes, papers_lines
 from bot.views.meetings.quorum import doubts
 from bot.views.papers.layout import (
     build_lead,
@@ -66,17 +66,14 @@ from bot.views.papers.minute_parts import (
     lay_out_notes,
     name_member,
     name_person,
-    place_part_two,
     sort_as_taken,
 )
 from bot.views.papers.minute_results import group_results, introduce_earlier_decision, list_results
 from bot.views.papers.minute_summaries import (
     build_action_table,
     build_spending_table,
-    date_balances,
     in_short,
     list_action_lines,
-    note_later_amounts,
 )
 from storage.facts import ItemKind, ItemState, MinutesState, SittingState, StandingItem
 
@@ -231,19 +228,30 @@ def minutes(brief: MeetingBrief, words: Words) -> Paper:
     is_approved = brief.sitting.minutes is MinutesState.APPROVED
     lead = "" if is_approved else words.say("paper-until-approved", model=brief.terms.id)
     lead = describe_outside_approval(brief, words) or lead
-    late_papers = papers_lines(brief, words) if brief.around.papers.late else []
     parts: list[Part] = [*build_lead(brief.body, words, lead), *list_time_and_venue(brief, words)]
     parts += list_opening_words(brief, words)
     parts += _make_paragraphs([*describe_write_up(brief, words), *_describe_short_notice(brief, words)], words)
-    parts += _build_section("there", [*list_attendance(brief, words), *_make_paragraphs(late_papers, words)], words)
+    parts += _build_section("there", list_attendance(brief, words), words)
     parts += _build_section("discussed", _list_business(brief, words), words)
-    parts += _build_section("actions", _list_actions(brief, words), words)
+    parts += _build_section("actions", build_action_table(brief, words), words)
     parts += _build_section("money", _list_spending(brief, words), words)
     parts += _build_section("corrections", [] if brief.part_two else _list_corrections(brief, words), words)
     parts += [] if _find_next_meeting_item(brief) else _describe_next_meeting(brief, words)
     parts = [*_keep_last_with_next(parts), *_build_section("approval", _list_approval(brief, words), words)]
     paper = replace(_make_paper(brief, "minutes", status(brief, words), parts, words), contents="")
-    return add_part_two(paper, _build_part_two(brief, words) if brief.has_part_two else [], brief, words)
+    if brief.has_part_two_minutes:
+        return _append_part_two(paper, _build_part_two(brief, words), words)
+    return add_part_two(paper, [], brief, words)
+
+
+def build_for_editing(brief: MeetingBrief, words: Words) -> Paper:
+    """Return minutes for the secretary to edit. Her file may be approved as it is, so nothing in it can go out of date.
+
+    It has no status, invitation to correct or list of corrections. `brief` must have no confidential words.
+    """
+    paper = minutes(replace(brief, corrections=(), to_confirm=frozenset(list_awaited(brief))), words)
+    parts = (part for part in paper.parts if not (isinstance(part, Para) and part.look == "lead"))
+    return replace(paper, status="", parts=tuple(parts))
 
 
 def _make_paper(brief: MeetingBrief, kind: str, status: str, parts: list[Part], words: Words) -> Paper:
@@ -280,9 +288,13 @@ def list_record(brief: MeetingBrief, words: Words) -> list[Part]:
     """Return Part I's interests, decisions, actions and attendance, to go with minutes that are written elsewhere."""
     brief, words = as_recorded(brief), by_name(brief, words.for_minutes())
     business: list[Part] = []
+    listed = [item for _, item in brief.agenda if _is_on_record(item) or item.confidential is not None]
+    above = _collect_headings(listed, brief)
     for number, item in sort_as_taken(brief.agenda, brief):
         if item.confidential is not None:
             business += _stand_in_for(item, brief, words)
+        elif item.item.id in above and not _is_on_record(item):
+            business.append(_make_heading(numbered_title(item, brief, words), words))
         elif _is_on_record(item) and not (_is_only_text(item, brief) or is_unused_addition(item, brief)):
             business += _open_item(number, item, brief, words, is_extract=True)
             # The notes on an approval say how the minutes were amended, so they are part of its result.
@@ -294,6 +306,12 @@ def list_record(brief: MeetingBrief, words: Words) -> list[Part]:
         *_build_section("actions", _list_actions(brief, words), words),
         *_build_section("there", list_attendance(brief, words), words),
     ]
+
+
+def _collect_headings(items: list[ItemBrief], brief: MeetingBrief) -> set[str]:
+    """Return the IDs of these items' headings. Without its heading, a part would seem to belong to the item above."""
+    headings = {item.item.id: item.item.heading for _, item in brief.agenda}
+    return {heading for item in items for heading in list_headings(item.item.id, headings)}
 
 
 def _is_on_record(item: ItemBrief) -> bool:
@@ -338,6 +356,10 @@ def add_part_two(paper: Paper, parts: list[Part], brief: MeetingBrief, words: Wo
         return (
             replace(paper, status=words.say("minute-status-part-one", status=paper.status)) if brief.part_two else paper
         )
+    return _append_part_two(paper, parts, words)
+
+
+def _append_part_two(paper: Paper, parts: list[Part], words: Words) -> Paper:
     heading = Heading(level=1, runs=runs(words.say("minute-part-two"), words), marking=words.say("minute-marking"))
     return replace(
         paper,
@@ -401,10 +423,11 @@ def _list_business(brief: MeetingBrief, words: Words) -> list[Part]:
 
     A sub-item has no line if it would repeat its heading's.
     """
-    parts, items = _list_views("", brief, words), place_part_two(sort_as_taken(brief.agenda, brief), brief)
-    if [number for number, _ in items] != [number for number, _ in place_part_two(brief.agenda, brief)]:
+    parts, items = _list_views("", brief, words), sort_as_taken(brief.agenda, brief)
+    if [number for number, _ in items] != [number for number, _ in brief.agenda]:
         parts.insert(0, make_sentence("minute-order-changed", words))
-    references = {item.item.id: _refer_to_part_two(item, words) for _, item in items if item.confidential is not None}
+    closed = (item for _, item in items if item.confidential is not None)
+    references = {item.item.id: (item.confidential, _refer_to_part_two(item, words)) for item in closed}
     items = [(number, item) for number, item in items if not is_unused_addition(item, brief)]
     last_reason = None
     for number, item, lines in _attach_lines(_put_other_business_first(items), brief):
@@ -423,17 +446,20 @@ def _stand_in_for(item: ItemBrief, brief: MeetingBrief, words: Words, *, is_repe
     """Return Part I's heading and line for a confidential item. `is_repeated` means that its reason was just given."""
     if is_named_by_heading(item, brief):
         return []
+    public = own(get_public_title(item), REASON)
     if letter := brief.labels[item.item.id].letter:
-        title = words.say("item-lettered.alone", letter=letter)
+        title = words.say("item-lettered" if public else "item-lettered.alone", letter=letter, text=public)
     else:
-        title = add_number(words.say("minute-confidential-item"), item, brief)
+        title = add_number(public or words.say("minute-confidential-item"), item, brief)
     lines = [_refer_to_part_two(item, words, is_repeated=is_repeated), *recall_open_interests(item, brief, words)]
     return [_make_heading(title, words), *_make_paragraphs(lines, words)]
 
 
 def _refer_to_part_two(item: ItemBrief, words: Words, *, is_repeated: bool = False) -> str:
-    was_reached = item.item.state is not ItemState.ACCEPTED or bool(item.put)
+    was_reached = item.item.state not in (ItemState.ACCEPTED, ItemState.DEFERRED) or bool(item.put)
     key = "minute-taken-in-part-two" if was_reached else "minute-listed-for-part-two"
+    if get_public_title(item):
+        return words.say(f"{key}.titled")
     if is_repeated:
         return words.say(f"{key}.again")
     return words.say(key, reason=own(item.confidential or "", REASON).removesuffix("."))
@@ -511,7 +537,6 @@ def _minute_item(number: int, item: ItemBrief, lines: list[ItemBrief], brief: Me
     if _is_only_text(item, brief):
         return [*_make_paragraphs([numbered_title(item, brief, words)], words), *text]
     parts = _open_item(number, item, brief, words)
-    parts += _make_paragraphs(describe_changes(item, brief, words, in_full=True), words)
     parts += introduce_earlier_decision(item, brief, words)
     results = [*group_results(item, brief, words), _make_paragraphs(_answer_next_meeting(item, brief, words), words)]
     results[0] = [*_list_views(item.item.id, brief, words), *results[0]]
@@ -563,9 +588,12 @@ def _list_views(item_id: str, brief: MeetingBrief, words: Words) -> list[Part]:
 
 def _list_decisions(items: list[tuple[int, ItemBrief]], brief: MeetingBrief, words: Words) -> list[Part]:
     parts: list[Part] = []
+    above = _collect_headings([item for _, item in items if item.put or item.about is not None], brief)
     for _, item in sort_as_taken(items, brief):
         if item.is_withheld:
             parts += _describe_withheld(item, brief, words)
+        elif item.item.id in above and not item.put and item.about is None:
+            parts.append(_make_heading(numbered_title(item, brief, words), words))
         elif item.put or item.about is not None:
             parts.append(_make_heading(numbered_title(item, brief, words), words))
             parts += list_results(item, brief, words)
@@ -588,23 +616,13 @@ def _list_actions(brief: MeetingBrief, words: Words) -> list[Part]:
 
 def _list_spending(brief: MeetingBrief, words: Words) -> list[Part]:
     """Return Part I's financial log. Text added at the close may mention Part II, and goes there if there is one."""
-    if not _has_financial_log(brief):
+    if not brief.has_financial_log:
         return []
-    table = build_spending_table((item for _, item in brief.part_one), brief, words)
+    table = build_spending_table(brief, words)
     if not table and brief.sitting.financial_log is None:
         return []
     table = table or [make_sentence("minute-no-spending" if brief.part_two else "minute-no-spending.all", words)]
-    added = [] if brief.part_two else _quote_added_text(brief, words)
-    balances = list_balances(brief.budgets, words)
-    balances += date_balances(brief, words, is_restated=brief.are_budgets_restated) if balances else []
-    balances += note_later_amounts((item for _, item in brief.part_one), brief, words) if balances else []
-    return [*table, *_make_paragraphs(balances, words), *added]
-
-
-def _has_financial_log(brief: MeetingBrief) -> bool:
-    """Without a budget, a log would only repeat the items, so there is none unless the terms ask for it."""
-    closing = brief.terms.meetings.closing
-    return bool(closing.financial_log or brief.budgets or brief.sitting.financial_log)
+    return table if brief.part_two else [*table, *_quote_added_text(brief, words)]
 
 
 def _quote_added_text(brief: MeetingBrief, words: Words) -> list[Part]:
@@ -669,15 +687,10 @@ def _build_part_two(brief: MeetingBrief, words: Words) -> list[Part]:
         )
         parts += _nest(own_parts, item, brief.part_two, brief)
     parts += _build_subsection("minute-part-two-actions", build_action_table(brief, words, part_two=True), words)
-    items = [item for _, item in brief.part_two if not item.is_withheld]
-    balances = list_balances(brief.reader_budgets, words)
-    is_restated = brief.are_budgets_restated or brief.is_corrected
-    balances += date_balances(brief, words, is_restated=is_restated) if balances else []
-    balances += note_later_amounts(items, brief, words) if balances else []
-    spending = build_spending_table(items, brief, words) if _has_financial_log(brief) else []
-    spending += [*_make_paragraphs(balances, words), *_quote_added_text(brief, words)]
+    spending = build_spending_table(brief, words, part_two=True) if brief.has_financial_log else []
+    spending += _quote_added_text(brief, words) if brief.part_two else []
     parts += _build_subsection("minute-part-two-money", spending, words)
-    parts += _build_subsection("paper-corrections", _list_corrections(brief, words), words)
+    parts += _build_subsection("paper-corrections", _list_corrections(brief, words) if brief.part_two else [], words)
     return [*_keep_last_with_next(parts), *_build_subsection("paper-approval", _list_approval(brief, words), words)]
 
 

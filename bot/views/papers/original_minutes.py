@@ -31,7 +31,7 @@ from bot.views.decisions.tallies import (
 )
 from bot.views.decisions.wording import who_was
 from bot.views.meetings.forms import supporters
-from bot.views.meetings.items import declared_on, describe_chair, item_title, name_non_members, state_of_item
+from bot.views.meetings.items import declared_on, describe_chair, name_non_members, own_title, state_of_item
 from bot.views.meetings.papers import papers_lines
 from bot.views.meetings.quorum import doubts, quorum_line
 from bot.views.papers.codes import describe_way_out, ended_as, in_few_words
@@ -204,7 +204,7 @@ def _build_items(brief: MeetingBrief, words: Words) -> list[Part]:
 
 
 def _build_item(number: int, entry: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
-    title = words.say("item-numbered", number=number, title=item_title(entry, words))
+    title = words.say("item-numbered", number=number, title=own_title(entry, words))
     parts: list[Part] = [Heading(level=2, runs=runs(title, words))]
     parts += [Para(runs=runs(line, words)) for line in _introduce_item(entry, brief, words)]
     if entry.item.note:
@@ -293,7 +293,7 @@ def _build_cancellation(brief: MeetingBrief, words: Words) -> list[Part]:
 def declarations(brief: MeetingBrief, words: Words) -> list[str]:
     """List the interests declared on each item, then who had none to declare and who did not answer."""
     lines = [
-        words.say("declared-at-item", item=item_title(entry, words), declared=declared)
+        words.say("declared-at-item", item=own_title(entry, words), declared=declared)
         for entry in brief.items
         if (declared := declared_on(entry, brief, words))
     ]
@@ -314,7 +314,7 @@ def views_shared(brief: MeetingBrief, words: Words) -> list[Part]:
         about = items.get(view.item)
         if (view.item and about is None) or (about is not None and about.item.title == WITHHELD):
             continue
-        on = words.say("view-on-all") if about is None else item_title(about, words)
+        on = words.say("view-on-all") if about is None else own_title(about, words)
         facts = {"who": person(view.person), "seat": numbered_title_of(brief.terms, view.seat), "item": on}
         parts.append(Para(runs=runs(words.say("view-minuted", **facts), words)))
         parts.append(Para(runs=typed(view.words, words), look="note"))

@@ -302,7 +302,7 @@ def _describe_ruling(on: DeclaredOn, data: Registers, words: Words) -> str:
 
 
 def attendance(found: Registers, words: Words) -> Sheet:
-    """Build the sheet that totals each current member's attendance and votes."""
+    """Build the sheet that totals the attendance and votes of each member, including those who have left."""
     words = for_export(words)
     return sheet(
         "attendance",
@@ -311,7 +311,7 @@ def attendance(found: Registers, words: Words) -> Sheet:
             ("alternate-came", 16, "count"), ("apologies", 12, "count"), ("neither", 12, "count"),
             ("seat-filled", 13, "share"), ("votes-asked", 14, "count"), ("voted", 10, "count"),
         ),
-        (_make_attendance_row(line, found, words) for line in found.attendance or () if not line.has_left),
+        (_make_attendance_row(line, found, words) for line in found.attendance or ()),
         found.asked,
         words,
         said=words.say("attendance-said", days=days(found.asked, words)),
@@ -321,7 +321,7 @@ def attendance(found: Registers, words: Words) -> Sheet:
 def _make_attendance_row(line: PartLine, data: Registers, words: Words) -> tuple[Value, ...]:
     came = [line.came.get(how, 0) for how in (Came.MEMBER, Came.ALTERNATE, Came.APOLOGIES, Came.NEITHER)]
     filled = (came[0] + came[1]) * HUNDRED // line.meetings if line.meetings else None
-    seat = _join_seats((line.seat,), data, words)
+    seat = _describe_seat(line, data, words)
     return (_get_name(line.person, data, words), seat, line.meetings, *came, filled, line.asked, line.voted)
 
 

@@ -21,7 +21,7 @@ from bot.services.briefs.stored_minutes import ReadersCopy, list_results
 from bot.services.minutes.stored import NATURE_PLACEHOLDER, Copy, Source
 from bot.text import Words, clean, words
 from bot.text import words as get_words
-from bot.views.decisions.status import denied, describe_successor, way_out
+from bot.views.decisions.status import denied, describe_successor, minute_dispute
 from bot.views.meetings.items import cite_item
 from bot.views.papers import minutes, original_minutes
 from bot.views.papers.layout import add_verification_code, by_name, corrections, paper_of, runs
@@ -242,7 +242,7 @@ def _describe_ratification(item: ItemBrief, brief: MeetingBrief, words: Words) -
     if dispute is not None and dispute.overtaken:
         return describe_successor(dispute, words)
     if dispute is not None and not dispute.stands:
-        return words.say("minutes-disputed", way=way_out(dispute, words))
+        return minute_dispute(dispute, words)
     return words.say("stored-minutes-stands")
 
 

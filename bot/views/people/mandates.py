@@ -2,13 +2,12 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime, timedelta
+from datetime import datetime
 
-from bot.rules.decision.rights import can_cast_free_proxy
 from bot.services.briefs.decision import DecisionBrief
 from bot.services.participants.contacts import TITLES
 from bot.services.participants.cover import NOT_NEEDED, RENEWED, WITHDRAWN
-from bot.text import HOME_ZONE, Words, own, own_lines, person, plainly, strong
+from bot.text import HOME_ZONE, Words, body_words, own, own_lines, person, plainly, strong
 from bot.views.components.blocks import Block, Message, actions, button, header, message, primary, quote, rich, section
 from bot.views.components.cover import (
     back_button,
@@ -27,6 +26,7 @@ from bot.views.decisions.card import render_notice, render_proposal
 from bot.views.decisions.consensus import to_answer
 from bot.views.decisions.interests import member_barred
 from bot.views.decisions.layout import by_names
+from bot.views.decisions.own_vote import describe_held_reserve, explain_no_proxy_vote
 from bot.views.decisions.wording import kept, running, until
 from storage.facts import LodgedProxy
 
@@ -180,7 +180,6 @@ def offer(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
             *_describe_naming(data, words),
             words.say(effect, **facts),
             *_describe_powers(data, words),
-            *_warn_of_gap("cover-effect-cuts-short", data, words),
         ]
         answers = render_answers("mandate", text_of(data, "mandate"), words)
         return render_request(words.say(f"cover-ask-{kind}", **facts), subject, effects, answers)
@@ -289,20 +288,12 @@ def render_own_request(brief: DecisionBrief | None, data: Data, words: Words) ->
     if state != "offered":
         key = f"away-request-{state if state in ('accepted', 'declined') else 'ended'}"
         return render_outcome(lead, subject, [words.say(key, first=first), *describe_apologies(data, words)])
-    notes = _warn_of_gap("away-cuts-short", data, words) or [words.say("away-not-covered", first=first)]
+    notes = [words.say("away-not-covered", first=first)]
     notes = [words.say("named-given.note")] if data.get("only_when_away") else notes
     notes += [words.say("away-signatory", first=first)] if data.get("signs") else []
     notes += describe_apologies(data, words)
     cancel = button("away.cancel", words.say("button-cancel-request"), request)
     return render_outcome(lead, subject, notes, actions("away", cancel))
-
-
-def _warn_of_gap(key: str, data: Data, words: Words) -> list[str]:
-    """Return a warning if accepting this proxy would end a longer one."""
-    if not (until := text_of(data, "cuts_short_until")):
-        return []
-    last = words.past(datetime.fromisoformat(until) - timedelta(microseconds=1), text_of(data, "zone") or HOME_ZONE)
-    return [words.say(key, last=last, **_read_facts(data))]
 
 
 def _find_request(brief: DecisionBrief, data: Data) -> tuple[str, str, str] | None:
@@ -330,6 +321,8 @@ def answered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
         notes = [*_describe_limits(data, words), *(_describe_authority(data, words) or [words.say(f"{key}.note")])]
         notes = [*_describe_naming(data, words), *notes]
         notes += [words.say("mandate-deputy-limit", count=data["limit"])] if data.get("limit") else []
+        notes += [words.say(f"{key}.deputy", **facts)] if data.get("follows_deputy") else []
+        notes += [words.say(f"{key}.overlap")] if data.get("has_overlap") else []
         notes += describe_apologies(data, words)
         rows = [_render_end_row(data, "given", words)] if state == "accepted" else []
         return render_outcome(words.say(key, **facts), subject, notes, *rows)
@@ -363,7 +356,7 @@ def ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
         key = "cover-own-ended" if side == "-given" else "cover-ended"
         notes = _describe_votes(data, words) if side == "-given" else []
         return render_outcome(words.say(key, **_read_facts(data)), subject, notes)
-    if text_of(data, "why") == RENEWED:
+    if text_of(data, "why") == RENEWED:  # Only releases before 0.9.0 queued this, or a message with `leaves_gap`.
         return render_outcome(words.say("mandate-renewed"), subject, [words.say("mandate-ended-gap")])
     if side == "-held" and text_of(data, "why") == NOT_NEEDED and text_of(data, "held_at") and not data.get("item"):
         notes = [words.say("cover-rest-stays")] if data.get("has_other_cover") else []
@@ -430,10 +423,11 @@ def proxy_ballot(brief: DecisionBrief, data: Data, words: Words) -> Message | No
     lead = words.say("proxy-vote-for", member=member)
     status = [strong(_describe_choice(chosen[0], member, words))] if chosen else []
     footer = words.say("proxy-vote-receipt", receipt=chosen[1]) if chosen else ""
-    if why := _explain_no_proxy_vote(brief, proxy):
-        blocks = [section(strong(lead)), subject.block, section(*status, words.say(why))]
-        return message([lead, *subject.lines, words.say(why)], blocks, footer=footer)
-    public = subject
+    if why := explain_no_proxy_vote(brief, proxy):
+        reason = words.say(why, **body_words(brief.terms))
+        blocks = [section(strong(lead)), subject.block, section(*status, reason)]
+        return message([lead, *subject.lines, reason], blocks, footer=footer)
+    public, reserve = subject, describe_held_reserve(brief, proxy.id, words)
     if brief.amount_pence:
         subject = replace(subject, details=[*subject.details, words.money(brief.amount_pence)])
     blocks = [
@@ -442,7 +436,7 @@ def proxy_ballot(brief: DecisionBrief, data: Data, words: Words) -> Message | No
         *([section(kept(brief, words))] if brief.decision.confidential is not None else []),
         *([rich(quote(own_lines(brief.decision.text, MAX_PROPOSAL)))] if brief.decision.text else []),
         *offer_papers(brief, words),
-        section(*status, words.say("proxy-vote-note", first=first)),
+        section(*status, reserve or words.say("proxy-vote-note", first=first)),
         actions("proxyvote", *proxy_choices(proxy.id, brief.decision.ref, words, brief.names.get(proxy.lodged_by, ""))),
         actions("besides", button("decision.needed", words.say("button-details"), brief.decision.id)),
     ]
@@ -450,22 +444,6 @@ def proxy_ballot(brief: DecisionBrief, data: Data, words: Words) -> Message | No
     return message(
         [*recorded, lead, *(subject if brief.decision.confidential is None else public).lines], blocks, footer=footer
     )
-
-
-def _explain_no_proxy_vote(brief: DecisionBrief, proxy: LodgedProxy) -> str:
-    """Return the key that says why a free proxy cannot be cast, or "" if it can."""
-    if proxy.state != "accepted":
-        return "proxy-ballot-ended"
-    if not brief.consenting and any(seat.seat == proxy.grantor and seat.answered for seat in brief.seats):
-        return "proxy-void-voted"
-    if not running(brief):
-        return "cover-closed"
-    if (room := brief.room) is not None:
-        if not can_cast_free_proxy(proxy.holder, room.there, room.sent):
-            return "proxy-ballot-left" if proxy.id in brief.chosen else "proxy-ballot-absent"
-        if room.has_dispersed and not any(vote.proxy == proxy.id and vote.disowned for vote in brief.recording.votes):
-            return "proxy-ballot-meeting-over"
-    return "must-plan" if brief.needs_no_vote else ""
 
 
 @renders("proxy-reminder")

@@ -6,7 +6,18 @@ from datetime import datetime
 from bot.services.web.sign_in import Access
 from bot.text import Words, own, person, strong
 from bot.views.components import form, pages
-from bot.views.components.blocks import OPEN_WEB, Block, Message, actions, button, menu, note, row_button, section
+from bot.views.components.blocks import (
+    OPEN_WEB,
+    Block,
+    Message,
+    actions,
+    asking_first,
+    button,
+    menu,
+    note,
+    row_button,
+    section,
+)
 from bot.views.components.message_parts import Data, renders, text_of
 from storage.facts.addresses import Address
 
@@ -31,9 +42,10 @@ def render_own(access: Access | None, this_browser: str, words: Words) -> Block:
     return _render_page(blocks, "access", words)
 
 
-def render_people(body: str, entries: Sequence[Access], words: Words) -> Block:
+def render_people(body: str, entries: Sequence[Access], words: Words, *, attaches_files: bool) -> Block:
     """Render the officers' list of people who use the web page, or who need an address."""
-    blocks = []
+    has_emails = attaches_files or any(entry.email for entry in entries)
+    blocks = [_offer_attaching(body, words, is_on=attaches_files)] if has_emails else []
     for entry in entries:
         value, can_change = f"{body}:{entry.person.id}", entry.can_change
         choices = menu(
@@ -44,6 +56,18 @@ def render_people(body: str, entries: Sequence[Access], words: Words) -> Block:
         count = words.say("access-browsers", count=len(entry.browsers))
         blocks.append(section(strong(own(entry.person.name, MAX_NAME)), address, count, accessory=choices))
     return _render_page(blocks or [section(words.say("access-no-one"))], "access", words)
+
+
+def _offer_attaching(body: str, words: Words, *, is_on: bool) -> Block:
+    if is_on:
+        return section(
+            words.say("attaching-on"), accessory=button("attaching.stop", words.say("button-attaching-stop"), body)
+        )
+    label = words.say("button-attaching-start")
+    start = asking_first(
+        button("attaching.start", label, body), label, words.say("attaching-sure"), label, words.say("close-form")
+    )
+    return section(words.say("attaching-off"), accessory=start)
 
 
 def _render_page(blocks: Sequence[Block], name: str, words: Words) -> Block:

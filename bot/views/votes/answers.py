@@ -10,7 +10,7 @@ from bot.rules.terms.parts import Terms
 from bot.services.briefs.decision import DecisionBrief
 from bot.services.participants.viewers import Seated
 from bot.services.results.status import State
-from bot.text import Words, own, own_lines, spoken, strong
+from bot.text import Words, body_words, own, own_lines, spoken, strong
 from bot.views.components import pages
 from bot.views.components.blocks import (
     Block,
@@ -26,9 +26,18 @@ from bot.views.decisions import buttons
 from bot.views.decisions.card import render_notice
 from bot.views.decisions.consensus import answering, to_open_again
 from bot.views.decisions.interests import member_barred
-from bot.views.decisions.layout import Quote, by_names, compose_about, get_cost, sitting
+from bot.views.decisions.layout import Quote, by_names, compose_about, get_cost
 from bot.views.decisions.next_steps import NextSteps
-from bot.views.decisions.own_vote import can_vote, find_own_response, is_vote_changeable, lodged, proxy_quorum, signing
+from bot.views.decisions.own_vote import (
+    can_vote,
+    describe_deputising,
+    describe_own_reserve,
+    find_own_response,
+    is_vote_changeable,
+    lodged,
+    proxy_quorum,
+    signing,
+)
 from bot.views.decisions.result import result
 from bot.views.decisions.status import is_veto
 from bot.views.decisions.wording import closing_time, instruction, named, running
@@ -120,7 +129,8 @@ INSTEAD: Mapping[str, Way] = {
         ("decision-closed", "closed", "decision-withdrawn", "overtaken", "rescinded", "opened-again"),
         _offer_explanation,
     ),
-    **dict.fromkeys(("no-signature-wanted", "already-signed", "count-disputed", "votes-disputed"), _offer_explanation),
+    **dict.fromkeys(("no-signature-wanted", "already-signed"), _offer_explanation),
+    **dict.fromkeys(("count-disputed", "votes-disputed", "departure-disputed"), _offer_explanation),
     **dict.fromkeys(("no-ratification-wanted", "no-tie-to-break", "no-tie", "casting-given"), _offer_explanation),
     **dict.fromkeys(("no-confirmation-wanted", "already-confirmed", "casting-ended"), _offer_explanation),
 }
@@ -221,6 +231,8 @@ def _describe_deputy(brief: DecisionBrief, offer: Nomination | None, who: str, w
         return words.say("you-voted-by", who=who)
     if offer is not None and _is_over_limit(brief, offer):
         return words.say("deputy-over-limit", who=who)
+    if running(brief) and (reserve := describe_own_reserve(brief, words)):
+        return reserve
     return words.say("you-vote-by" if running(brief) else "cover-closed", who=who)
 
 
@@ -241,9 +253,7 @@ def _ask_deputy_to_vote(brief: DecisionBrief, offer: Nomination, words: Words) -
         return spent(brief, {}, words)
     if brief.reader is not None and brief.reader.not_yet is not None:
         return render_notice(brief, words, [words.why(brief.reader.not_yet, brief.terms)])
-    on_behalf = words.say("request-as-deputy", seat=sitting(brief, offer.seat, words))
-    warning = words.say("request-member-barred") if member_barred(brief, offer.seat) else ""
-    return render_request(brief, words, on_behalf, warning)
+    return render_request(brief, words, *describe_deputising(brief, offer.seat, words))
 
 
 @renders("proxy-answered")
@@ -254,13 +264,14 @@ def proxy_answered(brief: DecisionBrief, data: Data, words: Words) -> Message:
     if not _is_accepted(data, proxy.state if proxy else ""):
         advice = words.say("cover-vote-or-ask") if _is_unvoted(brief) else ""
         return render_notice(brief, words, [words.say("cover-proxy-declined", who=who), advice])
-    lines = [words.say("you-lodged", who=who), words.say(proxy_quorum(brief))]
+    lines = [describe_own_reserve(brief, words) or words.say("you-lodged", who=who), words.say(proxy_quorum(brief))]
     if proxy is None:
         return render_notice(brief, words, lines)
     if proxy.state == "ended":
         return render_notice(brief, words, [words.say("mandate-proxy-ended-given", who=who)])
     if not brief.consenting and _has_answered(brief, proxy.grantor):
-        return render_notice(brief, words, [words.say("proxy-void-yours"), words.say("proxy-void-voted")])
+        reason = words.say("proxy-void-voted", **body_words(brief.terms))
+        return render_notice(brief, words, [words.say("proxy-void-yours"), reason])
     if not running(brief):
         return spent(brief, {}, words)
     is_known = proxy.instruction is not None or proxy.id in brief.free_proxies
@@ -288,7 +299,13 @@ def signature_given(brief: DecisionBrief, data: Data, words: Words) -> Message:
     at = datetime.fromisoformat(written) if (written := text_of(data, "at")) else signature.at
     lead = words.say("signature-answered", who=who, answer=answer, date=words.past(at, brief.decision.zone))
     steps = NextSteps(brief, brief.outcome, words) if brief.outcome else None
-    lines = [] if steps is None else steps.list_lines() if is_signed else [strong(steps.get_instruction())]
+    lines = (
+        []
+        if steps is None
+        else steps.list_lines()
+        if is_signed
+        else [strong(steps.get_instruction()), steps.describe_revival()]
+    )
     if signature.signed and not is_signed:
         signer, day = by_names(brief, [signature.person], words), words.past(signature.at, brief.decision.zone)
         lines.insert(0, words.say("signature-answered", who=signer, answer="signed", date=day))

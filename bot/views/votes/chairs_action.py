@@ -38,6 +38,7 @@ from bot.views.decisions.layout import (
     get_title,
     join_facts,
 )
+from bot.views.decisions.own_vote import has_answered
 from bot.views.decisions.same_matter import describe_denied_links, offer_rescinding
 from bot.views.decisions.status import involves_spending, name_status
 from bot.views.decisions.wording import REASON, by_name, kept, reason_kept, running, to_read, what_follows, withdrawn
@@ -123,7 +124,7 @@ def offer_after_decline(brief: DecisionBrief, words: Words) -> list[Block]:
     reader = brief.reader
     if reader is None or brief.status.state is not State.DECLINED:
         return []
-    if not (reader.withdraws or reader.is_chair or reader.is_secretariat or reader.seats):
+    if not (reader.withdraws or reader.is_chair or reader.starts_for_chair or reader.is_secretariat or reader.seats):
         return []
     row = list_correction_buttons(brief, words)
     if row:
@@ -147,6 +148,8 @@ def render_private_copy(brief: DecisionBrief, _data: Mapping[str, object], words
         return None
     if not running(brief):
         return announced(brief, {}, words)
+    if brief.decision.confidential is None and has_answered(brief):  # It was made public after they had voted.
+        return None
     request = render_request(
         brief, words, heading=words.say("card-confidential-title") if brief.decision.confidential else ""
     )

@@ -1,4 +1,4 @@
-"""The "Details" modal of an open vote, and the buttons and menus that a reader has for any decision."""
+"""The "Details" modal, which is an open vote's only window, and a reader's buttons and menus for any decision."""
 
 from collections.abc import Sequence
 
@@ -23,19 +23,24 @@ from bot.views.components.blocks import (
     paragraph,
     quote,
     rich,
+    row_button,
     section,
     select_menu,
     spaced,
 )
+from bot.views.components.cover import proxy_choices
 from bot.views.components.documents import file_button
 from bot.views.components.form import modal
 from bot.views.decisions import buttons
 from bot.views.decisions.card import (
     format_title,
+    list_cost,
     list_public_votes,
     list_quorum_risks,
     list_voting_rules,
+    name_cost_confirmer,
     name_office,
+    name_proposer,
     offer_comment,
     render_comments,
 )
@@ -50,10 +55,31 @@ from bot.views.decisions.consensus import (
     rows,
     to_next_agenda,
 )
-from bot.views.decisions.interests import describe_matches, list_interest_rulings, many_recused, render_ask_button
-from bot.views.decisions.layout import by_names, listed
+from bot.views.decisions.interests import (
+    describe_matches,
+    list_interest_rulings,
+    many_recused,
+    render_ask_button,
+)
+from bot.views.decisions.layout import by_names, join_facts, listed
 from bot.views.decisions.majorities import describe_majority, must
-from bot.views.decisions.own_vote import by_proxy, can_change_vote, can_vote, proxy_quorum, what_you_can_do
+from bot.views.decisions.own_vote import (
+    by_proxy,
+    can_cast_proxy,
+    can_change_vote,
+    can_vote,
+    describe_deputising,
+    describe_free_proxy,
+    describe_held_reserve,
+    explain_no_proxy_vote,
+    is_absent,
+    list_free_proxies,
+    list_own_position,
+    may_fall,
+    name_giver,
+    needs_vote_buttons,
+    proxy_quorum,
+)
 from bot.views.decisions.same_matter import offer_rescinding
 from bot.views.decisions.spending_flags import keyed, may_say, may_take_back
 from bot.views.decisions.status import in_dispute
@@ -64,10 +90,14 @@ from bot.views.decisions.wording import (
     clause_of,
     closing_time,
     describe_last_wait,
+    kept,
     list_background,
     list_early_close,
     list_extensions,
+    name_reason,
     render_withheld,
+    to_read,
+    warn_of_replacing,
 )
 from bot.views.votes.chairs_action import list_correction_buttons
 from bot.views.votes.objections import can_object, stand_by, withdrawable
@@ -75,7 +105,7 @@ from bot.views.votes.rulings import can_record_interest, list_change_buttons
 from bot.views.votes.signature import render_amount_button
 from bot.views.votes.stage_messages import casting
 from bot.views.votes.stand_ins import is_standing_back, offer_naming
-from storage.facts import Decision, RecordedVote
+from storage.facts import Decision, LodgedProxy, RecordedVote
 
 TITLE, MAX_DECISIONS = 50, 10
 MAX_TOOL_BUTTONS = 2
@@ -98,6 +128,9 @@ def acts(brief: DecisionBrief, words: Words) -> list[Block]:
     if reader.withdraws or (reader.withdraws is None and _is_chair_or_opener(brief, reader)):
         main.append(_make_button(brief, "decision.withdraw", "title-withdraw", words))
     main += offer_naming(brief, words) if is_standing_back(brief) else []
+    personal = _offer_interest_and_cover(brief, reader, words)
+    if not main:  # An officer's tools come first, and then these go in the menu.
+        main, personal = personal, []
     main += offer_comment(brief, words)
     options = main[MAX_TOOL_BUTTONS:]
     if has_begun and reader.is_secretariat and not brief.consenting:
@@ -112,14 +145,20 @@ def acts(brief: DecisionBrief, words: Words) -> list[Block]:
     )
     if presides and not is_unruled and not brief.consenting and brief.terms.conflicts.can_chair_rule:
         options.append(_make_button(brief, "abstain.ask", "title-abstain", words))
-    options += _offer_disclosure(brief, reader, words)
-    if reader.seats or reader.acting_for:
-        options += [buttons.declare(brief, words), *([] if brief.needs_no_vote else [buttons.away(brief, words)])]
-        options += _offer_in_error(brief, reader, words)
+    options += _offer_confidentiality(brief, reader, words)
+    options += personal
+    options += _offer_in_error(brief, reader, words) if reader.seats or reader.acting_for else []
     options += [_make_button(brief, action, key, words) for action, key in _list_statements(brief, reader)]
     if not options:
         return [actions("acts", *main)] if main else []
     return [actions("acts", *main[:MAX_TOOL_BUTTONS], more_menu(words.say("details-more"), *options))]
+
+
+def _offer_interest_and_cover(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> list[Block]:
+    if not (reader.seats or reader.acting_for):
+        return []
+    cover = [] if brief.needs_no_vote else [buttons.offer_cover(brief, words) or buttons.away(brief, words)]
+    return [buttons.declare(brief, words), *cover]
 
 
 def acts_after(brief: DecisionBrief, words: Words) -> list[Block]:
@@ -147,7 +186,7 @@ def acts_after(brief: DecisionBrief, words: Words) -> list[Block]:
         controls.append(render_amount_button(brief, words))
     controls += offer_rescinding(brief, words)
     controls += [_make_button(brief, "decision.title", "title-edit-title", words)] if reader.edits_title else []
-    controls += [*_offer_disclosure(brief, reader, words), file_button("notice", brief.decision.id, words)]
+    controls += [*_offer_confidentiality(brief, reader, words), file_button("notice", brief.decision.id, words)]
     return [actions("acts", *controls)]
 
 
@@ -172,10 +211,13 @@ def _is_chair_or_opener(brief: DecisionBrief, reader: ReaderBrief) -> bool:
     return reader.is_chair or (reader.person.id == brief.decision.opened_by and not reader.is_former_opener)
 
 
-def _offer_disclosure(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> list[Block]:
-    """Return the button that ends a decision's confidentiality, for a chair or opener who can read it."""
+def _offer_confidentiality(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> list[Block]:
+    """Return the button that marks a decision confidential, or those that change who can read one that is."""
+    if reader.marks_confidential:
+        return [_make_button(brief, "decision.confidential", "button-confidential", words)]
     can_disclose = brief.decision.confidential is not None and not brief.withheld and _is_chair_or_opener(brief, reader)
-    return [_make_button(brief, "decision.disclose", "button-disclose", words)] if can_disclose else []
+    keep = [_make_button(brief, "decision.kept-from", "title-kept-from", words)] if reader.changes_kept_out else []
+    return keep + ([_make_button(brief, "decision.disclose", "button-disclose", words)] if can_disclose else [])
 
 
 def ended_in_vain(brief: DecisionBrief) -> bool:
@@ -262,7 +304,10 @@ def _list_disputable(brief: DecisionBrief, reader: ReaderBrief) -> list[Recorded
 
 
 def render_details(brief: DecisionBrief, words: Words, *, changing: bool = False, outcome: str = "") -> Block:
-    """Render the modal. `changing` shows the vote buttons to someone who has voted, and `outcome` goes first."""
+    """Render the proposal, then the reader's own vote and proxies, then their tools and everything else.
+
+    `changing` shows the vote buttons to someone who has voted, and `outcome` goes first.
+    """
     words = words.in_currency(brief.terms.currency)
     words, title, close = words.naming(brief.held), words.say("title-vote-details"), words.say("close-page")
     if brief.withheld:
@@ -281,10 +326,16 @@ def render_details(brief: DecisionBrief, words: Words, *, changing: bool = False
     }
     controls = {"result-declared": _offer_ruling_change(brief, words)}
     matches = describe_matches(brief.reader.register_matches, words) if brief.reader else ""
+    given_above = (kept(brief, words), warn_of_replacing(brief, words), to_read(brief, words))
+    background = [line for line in list_background(brief, words) if line not in given_above]
+    proxies = (_render_proxy(brief, proxy, words, changing=changing) for proxy in list_free_proxies(brief))
     blocks = [
         header(format_title(brief, words)),
         *([section(strong(outcome))] if outcome else []),
+        section(*_list_status(brief, words), warn_of_replacing(brief, words)),
+        *_render_proposal(brief, words),
         *_render_own_vote(brief, words, changing=changing),
+        *(block for blocks in proxies for block in blocks),
         *acts(brief, words),
         *([section(matches)] if matches else []),
         *(
@@ -293,39 +344,62 @@ def render_details(brief: DecisionBrief, words: Words, *, changing: bool = False
             if any(lines)
         ),
         *(block for label, text in rows(brief, words) for block in _render_long(label, text.split("\n"))),
-        *_render_long(words.say("details-background"), list_background(brief, words)),
-        *_render_proposal(brief, words),
-        *buttons.offer_papers(brief, words),
+        *_render_long(words.say("details-background"), background),
         *render_comments(brief, words),
-        context(brief.decision.ref),
+        context(join_facts(name_proposer(brief, words), name_cost_confirmer(brief, words), brief.decision.ref)),
     ]
     return modal(CALLBACK_ID, title, blocks, close=close, about=brief.decision.id)
 
 
+def _list_status(brief: DecisionBrief, words: Words) -> list[str]:
+    """Give any reason for confidentiality, the cost and the deadline on one line, then any early close."""
+    if brief.needs_no_vote:
+        deadline = by_when(brief, words)
+    elif brief.periods.is_closing:
+        deadline = describe_last_wait(brief, words)
+    elif brief.decision.closes_at:
+        key = "card-urgent-closes" if brief.periods.is_urgent else "details-closes"
+        deadline = words.say(key, moment=closing_time(brief, words))
+    else:
+        deadline = words.say("card-being-recorded" if brief.is_being_recorded else "card-members-present")
+    early = [] if brief.needs_no_vote or brief.periods.is_closing else list_early_close(brief, words)
+    return [join_facts(name_reason(brief, words), *list_cost(brief, words), deadline), *early]
+
+
 def _render_own_vote(brief: DecisionBrief, words: Words, *, changing: bool) -> list[Block]:
     if brief.needs_no_vote:
-        plan = section(strong(by_when(brief, words)), must(brief, words))
-        return [plan, *(render_choices(brief, words) if can_vote(brief) else [])]
-    lines = what_you_can_do(brief, words)
-    if brief.reader is not None and brief.reader.my_ballot is not None:
-        seats = [brief.reader.voted_for] if brief.reader.voted_for else brief.reader.seats[:1]
-        lines += [line for seat in seats for line in own_lines_for(brief, seat, words)]
+        return [section(must(brief, words)), *(render_choices(brief, words) if can_vote(brief) else [])]
+    reader = brief.reader
+    if reader is None:
+        return []
+    first, *lines = list_own_position(brief, words)
+    if reader.my_ballot is not None:
+        for seat in [reader.voted_for] if reader.voted_for else reader.seats[:1]:
+            lines += [*own_lines_for(brief, seat, words), may_fall(brief, seat, words)]
+    elif can_vote(brief) and not reader.seats:
+        lines += [line for seat in reader.acting_for for line in describe_deputising(brief, seat, words)]
     if brief.periods.discussed_until:
         rule = discussion(brief.terms, brief.terms.classes[brief.decision.decision_class], brief.decision.channel)
         lines.append(by_when(brief, words) + words.cited(rule.clause if rule else ""))
-    at_meeting = "card-being-recorded" if brief.is_being_recorded else "card-members-present"
-    closes = (
-        "card-urgent-closes"
-        if brief.periods.is_urgent
-        else "details-closes"
-        if brief.decision.closes_at
-        else at_meeting
-    )
-    deadline = [words.say(closes, moment=closing_time(brief, words)), *list_early_close(brief, words)]
-    first, *rest = [*lines, *([describe_last_wait(brief, words)] if brief.periods.is_closing else deadline)]
-    if can_vote(brief) or (changing and can_change_vote(brief)):
-        return [section(strong(first), *rest), *render_choices(brief, words)]
-    return [section(strong(first), *rest, accessory=buttons.change(brief, words) if can_change_vote(brief) else None)]
+    can_change = can_change_vote(brief)
+    is_late = is_absent(brief) and bool(reader.seats or reader.acting_for) and needs_vote_buttons(brief)
+    if (changing and can_change) or can_vote(brief) or is_late:
+        return [section(strong(first), *lines), *render_choices(brief, words)]
+    return [section(strong(first), *lines, accessory=buttons.change(brief, words) if can_change else None)]
+
+
+def _render_proxy(brief: DecisionBrief, proxy: LodgedProxy, words: Words, *, changing: bool) -> list[Block]:
+    """Render a proxy for which the reader chooses the vote, with its buttons or the reason why it has none."""
+    status = strong(describe_free_proxy(brief, proxy, words))
+    if not can_cast_proxy(brief, proxy):
+        why = "" if brief.needs_no_vote else explain_no_proxy_vote(brief, proxy)
+        return [section(status, words.say(why, **body_words(brief.terms)) if why else "")]
+    member = name_giver(brief, proxy, words)
+    if proxy.id in brief.chosen and not changing:
+        change = row_button("vote.change", "button-change-proxy-vote", brief.decision.id, member, words)
+        return [section(status, accessory=change if brief.terms.ballots.may_change else None)]
+    choices = proxy_choices(proxy.id, brief.decision.ref, words, member)
+    return [section(status, describe_held_reserve(brief, proxy.id, words)), actions(f"proxyvote.{proxy.id}", *choices)]
 
 
 def _describe_majority(brief: DecisionBrief, words: Words) -> list[str]:
@@ -369,6 +443,7 @@ def _list_waiting(brief: DecisionBrief, words: Words) -> list[str]:
     """Name the person who is to cast each outstanding vote, whether the member or their deputy, then the proxies."""
     there, waiting = brief.room.there if brief.room else {}, silent(brief)
     covered = by_proxy(brief) if brief.room is None and not brief.consenting else frozenset()
+    covered -= {s.seat for s in waiting if s.by_deputy}
     uncast = [holder_of(brief.terms, s.seat, words) for s in waiting if s.seat in covered]
     people = (there.get(s.seat) or s.voter for s in waiting if s.seat not in covered)
     names = listed([by_names(brief, [person], words) for person in people], words)
@@ -432,4 +507,5 @@ def _render_long(label: str, lines: Sequence[str]) -> list[Block]:
 def _render_proposal(brief: DecisionBrief, words: Words) -> list[Block]:
     text = own_lines(brief.decision.text, MAX_PROPOSAL_LENGTH)
     pieces = [rich(quote(text[start : start + PIECE])) for start in range(0, len(text), PIECE)]
-    return [section(strong(words.say("details-proposal"))), *pieces] if pieces else []
+    links = [rich(paragraph(papers))] if (papers := to_read(brief, words)) else []
+    return [*pieces, *links, *buttons.offer_papers(brief, words)]

@@ -10,6 +10,7 @@ from bot.rules.forecast.ratification import count_proxy_votes
 from bot.rules.terms.parts import Terms
 from bot.services.briefs.decision import DecisionBrief
 from bot.services.briefs.meeting import MeetingBrief
+from bot.services.participants.kept_out import KeptOutChoices
 from bot.services.results.ratification_votes import EVERYBODY, MeetingAsked, list_free_proxies, needs_secret_vote
 from bot.text import Words, body_words, holder_of, own, plainly, strong, title_of
 from bot.text.readings import is_silent_on_quorum
@@ -29,11 +30,12 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.fields import carrier, render_undeclared
 from bot.views.components.form import Check, Field, question, render_check
+from bot.views.components.kept_out import ask_who_is_kept_out
 from bot.views.decisions.buttons import CHOICES
 from bot.views.decisions.card import format_title
 from bot.views.decisions.consensus import knows_block
 from bot.views.decisions.funding import ask_budget
-from bot.views.decisions.layout import by_names, get_cost, get_title, in_short
+from bot.views.decisions.layout import by_names, get_cost, get_title, in_short, name_with_cost
 from bot.views.decisions.majorities import class_needs
 from bot.views.decisions.spending_flags import by_money, keyed, may_take_back
 from bot.views.decisions.status import is_veto
@@ -59,9 +61,16 @@ def decline_signature(brief: DecisionBrief, words: Words) -> Block:
     )
     blocks = [
         section(strong(get_title(brief, words)), get_cost(brief, words), words.say(f"signature-if-{name}")),
+        *_warn_of_revival(brief, words),
         form.typed(Field(name="reason", label=words.say("signature-reason"), hint=hint), lines=True, most=REASON),
     ]
     return form.sheet("signature.decline", name, blocks, words, about=brief.decision.id)
+
+
+def _warn_of_revival(brief: DecisionBrief, words: Words) -> list[Block]:
+    revived = brief.in_place_of.revived if brief.in_place_of else ()
+    names = words.listing(name_with_cost(brief, ref, pence, words) for ref, pence in revived)
+    return [section(strong(words.say("refusal-revives", decisions=names)))] if revived else []
 
 
 def ratify(
@@ -149,6 +158,22 @@ def withdraw(brief: DecisionBrief, words: Words) -> Block:
     intro = words.say("withdraw-intro", decision=in_short(brief, words))
     fields = [form.typed(question("reason", "stand-down-reason", words), lines=True, most=REASON)]
     return about_decision(brief, words, ("decision.withdraw", "withdraw"), intro, fields)
+
+
+def mark_confidential(choices: KeptOutChoices, brief: DecisionBrief, words: Words) -> Block:
+    """Render the form that asks why a decision is confidential."""
+    intro = words.say("mark-decision-intro.motion" if brief.decision.channel == "meeting" else "mark-decision-intro")
+    reason = form.typed(question("reason", "mark-decision-reason", words), most=REASON)
+    blocks = [section(strong(get_title(brief, words)), intro), reason, *ask_who_is_kept_out(choices, words)]
+    return form.sheet("decision.confidential", "mark-decision", blocks, words, about=brief.decision.id)
+
+
+def change_kept_out(choices: KeptOutChoices, brief: DecisionBrief, words: Words) -> Block:
+    """Render the form that changes who a confidential decision is kept from."""
+    if not choices.names:
+        return pages.page(words, "refusal", [words.say("kept-from.unavailable")])
+    blocks = [section(strong(get_title(brief, words))), *ask_who_is_kept_out(choices, words)]
+    return form.sheet("decision.kept-from", "kept-from", blocks, words, about=brief.decision.id)
 
 
 def disclose(brief: DecisionBrief, words: Words) -> Block:

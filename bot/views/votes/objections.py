@@ -16,7 +16,7 @@ from bot.views.decisions import buttons
 from bot.views.decisions.card import render_notice
 from bot.views.decisions.consensus import to_open_again
 from bot.views.decisions.layout import Quote, compose_about, get_title
-from bot.views.decisions.own_vote import describe_agreeing, since_cast
+from bot.views.decisions.own_vote import describe_agreeing, follow_ballot, since_cast
 from bot.views.decisions.status import describe_others, describe_status, objections
 from bot.views.decisions.wording import by_name, by_when, member, running, speaker
 from storage.facts import RecordedVote
@@ -166,7 +166,8 @@ def count_denied(brief: DecisionBrief, data: Data, words: Words) -> Message:
 
 
 def _find_vote(brief: DecisionBrief, data: Data) -> RecordedVote | None:
-    return next((vote for vote in brief.recording.votes if vote.ballot == text_of(data, "ballot")), None)
+    ballot = follow_ballot(brief, text_of(data, "ballot"))
+    return next((vote for vote in brief.recording.votes if vote.ballot == ballot), None)
 
 
 @renders("vote-recorded")
@@ -347,6 +348,32 @@ def render_late_interest(brief: DecisionBrief, data: Data, words: Words) -> Mess
     lines = [words.say(key, who=person(text_of(data, "member")))]
     lines.append(words.say("interest-after-decision.chair" if offer else "interest-after-decision.signatory"))
     return render_notice(brief, words, lines, *(_render_new_vote(brief, offer, words) if offer else ()))
+
+
+@renders("departure-after-decision")
+def render_late_departure(brief: DecisionBrief, data: Data, words: Words) -> Message:
+    """Say that a final result rests on a member whose departure was entered later. The Chair is offered a new vote."""
+    offer = text_of(data, "offer")
+    lines = [words.say("departure-after-decision", who=person(text_of(data, "member")))]
+    lines.append(words.say("departure-after-decision.chair" if offer else "departure-after-decision.signatory"))
+    return render_notice(brief, words, lines, *(_render_new_vote(brief, offer, words) if offer else ()))
+
+
+@renders("departure-dispute")
+def render_departure_dispute(brief: DecisionBrief, _data: Data, words: Words) -> Message:
+    """Say that a departure has made a result disputed, or no longer does."""
+    if brief.dispute is None or not brief.dispute.has_leaver:
+        return compose_about(brief, words, words.say("departure-dispute-ended"), objections(brief, words))
+
+    reader = brief.reader
+    lines = [objections(brief, words, names_leavers=reader is not None)]
+    if reader is not None and (reader.is_chair or reader.is_secretariat) and not brief.dispute.again:
+        lines.append(words.say("departure-put-right"))
+
+    def render(*more: Block) -> Message:
+        return compose_about(brief, words, *lines, *more, *to_open_again(brief, words))
+
+    return add_correcting(render, brief, "", None, words) if brief.dispute.meeting else render()
 
 
 def _render_new_vote(brief: DecisionBrief, prompt: str, words: Words) -> list[Block]:

@@ -51,7 +51,7 @@ def render_request(data: Data, words: Words) -> Message:
         row = actions(
             "petition", as_drafted, button("meeting.call-extra", words.say("button-edit-draft"), request), decline
         )
-        blocks = [header(question), section(*lines), *_render_agenda(data), row]
+        blocks = [header(question), section(*lines), *_render_agenda(data, words), row]
         return message([question, *lines, title, committee], blocks, footer=committee)
     blocks = [header(question), section(lead), rich(quote(title))]
     blocks += [section(words.say("meeting-request.waits"))] if is_vacant else []
@@ -69,9 +69,10 @@ def _describe_draft(data: Data, words: Words) -> list[str]:
     return lines
 
 
-def _render_agenda(data: Data) -> list[Block]:
+def _render_agenda(data: Data, words: Words) -> list[Block]:
     matters = own_lines(text_of(data, "matters"), MATTERS_LIMIT)
-    return [rich(quote(matters))] if matters else []
+    note = [section(words.say("meeting-draft.part-two"))] if data.get("has_part_two") else []
+    return [rich(quote(matters)), *note] if matters else note
 
 
 @renders("meeting-draft-sent")
@@ -84,7 +85,7 @@ def render_receipt(_brief: object, data: Data, words: Words) -> Message:
     row = actions(
         "draft", button("meeting.withdraw-draft", words.say("submit-withdraw"), text_of(data, "request") or "-")
     )
-    return message(lines, [section(*lines), *_render_agenda(data), row], footer=own(text_of(data, "body"), 100))
+    return message(lines, [section(*lines), *_render_agenda(data, words), row], footer=own(text_of(data, "body"), 100))
 
 
 @renders("meeting-request-answered")

@@ -29,6 +29,7 @@ from bot.views.components.blocks import (
     section,
 )
 from bot.views.components.form import Field, question
+from bot.views.components.kept_out import ask_who_is_kept_out
 from bot.views.components.message_parts import Data, renders, text_of
 from bot.views.decisions import funding, wording
 from bot.views.decisions.layout import MAX_TITLE, join_facts
@@ -94,6 +95,7 @@ def proposing(
     """Render the form that proposes a vote for someone else to start. `needed` names further questions to ask."""
     words = words.in_currency(about.terms.currency)
     values, secrecy = entered or {}, question("confidential", "open-confidential", words, optional=True)
+    kept_out = ask_who_is_kept_out(about.kept_out, words, values)
     who_decides = words.bare(about.may_open, about.terms, "proposal") or words.why(about.may_open, about.terms)
     blocks = [
         context(own(about.body.name, 100)),
@@ -109,7 +111,9 @@ def proposing(
         *_render_questions(about, values, {*needed, *values}, words),
         *_render_deadline(about, values, words, is_urgent=is_urgent),
         *ask_files(papers, words),
+        *([{**header(words.say("open-more")), "block_id": form.MORE}] if kept_out else []),
         form.typed(secrecy, entered=values.get("confidential", ""), most=REASON),
+        *kept_out,
     ]
     name, suffix = ("propose-urgent", URGENT_SUFFIX) if is_urgent else ("propose", "")
     return form.sheet("decision.propose", name, blocks, words, about=about.body.id + suffix)

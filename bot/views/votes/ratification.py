@@ -231,10 +231,13 @@ def _describe_answer(brief: DecisionBrief, meeting: str, words: Words) -> str:
 @renders("not-ratified")
 def render_stop_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the channel or one person that a decision was not ratified. If that is no longer so, give the result."""
+    is_refused = brief.ratification is not None and not brief.ratification.ratified
+    if brief.decision.rescinds or not (
+        is_refused or has_waiting_refusal(brief)
+    ):  # Refusing a rescission stops nothing.
+        return result(brief, words)
     lead, row = Heading(words.say("not-ratified-stop"), "🛑"), actions("explain", buttons.how_decided(brief, words))
-    if brief.ratification is None or brief.ratification.ratified:
-        if not has_waiting_refusal(brief):
-            return result(brief, words)
+    if not is_refused:
         lead = Heading(words.say("not-ratified-unconfirmed"), "🛑")
         return compose_about(brief, words, lead, words.say("not-ratified-unconfirmed-what"), row)
     if brief.withheld:
@@ -244,8 +247,6 @@ def render_stop_notice(brief: DecisionBrief, data: Data, words: Words) -> Messag
     tell = words.say("not-ratified-tell", who=by_names(brief, [chair], words)) if chair and not is_chair else ""
     facts = [get_cost(brief, words), words.say("not-ratified-by", body=get_committee_word(brief, words), date=day)]
     what = words.say("not-ratified-what")
-    if brief.decision.rescinds and brief.in_place_of is not None:
-        what, tell = words.say("rescission-not-ratified", ref=brief.in_place_of.ref), ""
     shown = compose_about(brief, words, lead, strong(what), tell, row, facts=facts)
     subject = in_short(brief, words) if brief.decision.confidential is None else brief.decision.ref
     summary = words.say("not-ratified-summary", decision=subject, date=day)
@@ -347,7 +348,8 @@ def _name_deputy(pending: PendingRatifications, deputy: str, member: str, words:
 def _render_outcome(pending: PendingRatifications, item: Pending, entered: str, words: Words) -> Block:
     answers = [Answer.CONSENSUS, Answer.VOTES] if item.can_ratify else []
     answers += [Answer.REFUSED] if pending.was_run else [Answer.REFUSED, Answer.NOT_REACHED]
-    gloss = {Answer.NOT_REACHED: words.say("outcome-moves-on"), Answer.REFUSED: words.say("outcome-stops")}
+    refusal = words.say("rescission-refusal" if item.decision.rescinds else "outcome-stops")
+    gloss = {Answer.NOT_REACHED: words.say("outcome-moves-on"), Answer.REFUSED: refusal}
     gloss[Answer.CONSENSUS] = words.say("console-ratify-consensus.gloss")
     gloss[Answer.VOTES] = words.say("outcome-either-way")
     choices = [(answer.value, words.say(f"outcome-answer-{answer}"), gloss.get(answer, "")) for answer in answers]

@@ -20,8 +20,10 @@ from bot.views.decisions.own_vote import (
     can_vote,
     describe_ballot,
     describe_deputy_vote,
+    describe_held_reserve,
     describe_proxies_cast,
     explain_voteless_deputy,
+    follow_ballot,
     is_vote_changeable,
     may_fall,
     since_cast,
@@ -93,23 +95,29 @@ def render_own_vote(
 def _render_next_proxy(brief: DecisionBrief, words: Words, *, is_temporary: bool) -> list[Block]:
     """Offer the reader's first uncast proxy, with the receipt's own buttons in a menu, or point to its request.
 
-    A temporary receipt cannot be updated when the proxy is cast, so it only opens the request.
+    A temporary receipt cannot be updated when the proxy is cast, so it only opens the request. So does the receipt of
+    a holder in reserve, who is not asked.
     """
-    if brief.reader is None or not brief.reader.proxies_to_cast or not running(brief):
+    held = (*brief.reader.proxies_to_cast, *brief.reader.proxies_in_reserve) if brief.reader else ()
+    if brief.reader is None or not held or not running(brief):
         return []
-    proxy, name = brief.reader.proxies_to_cast[0]
+    (proxy, name), is_asked = held[0], bool(brief.reader.proxies_to_cast)
     member = own(name, 60) or words.say("somebody-new")
     prompt = strong(words.say("receipt-proxy-uncast", member=member))
-    if proxy in brief.reader.asked_elsewhere:
+    if is_asked and proxy in brief.reader.asked_elsewhere:
         own_buttons = _render_buttons(brief, words, can_change=is_vote_changeable(brief), changing=False)
         return [section(prompt, words.say("request-elsewhere")), *own_buttons]
     change = buttons.change(brief, words) if is_vote_changeable(brief) else None
     others = menu(change, *offer_comment(brief, words), buttons.needed(brief, words))
-    if is_temporary:
+    if is_temporary or not is_asked:
         opening = button(
             "task.open", words.say("button-cast-proxy"), f"{brief.body.id}:vote-proxy:{brief.decision.id}:{proxy}"
         )
-        return [section(strong(words.say("receipt-proxy-held", member=member))), actions("receipt", opening, others)]
+        note = strong(words.say("receipt-proxy-held", member=member))
+        return [
+            section(note if is_asked else describe_held_reserve(brief, proxy, words)),
+            actions("receipt", opening, others),
+        ]
     return [
         section(prompt),
         actions(f"proxyvote.{proxy}", *proxy_choices(proxy, brief.decision.ref, words, name), others),
@@ -122,7 +130,7 @@ def deputy_voted(brief: DecisionBrief, data: Data, words: Words) -> Message:
     key = "deputy-responded" if brief.consenting else "you-voted-by"
     lead = words.say(key, who=by_names(brief, [text_of(data, "person")], words))
     vote = brief.reader.deputy_vote if brief.reader else None
-    if vote is None or vote.id != text_of(data, "vote"):
+    if vote is None or vote.id != follow_ballot(brief, text_of(data, "vote")):
         is_member = brief.reader is not None and bool(brief.reader.seats)
         return render_notice(brief, words, [lead, words.say("receipt-ended") if is_member else ""])
     can_replace = can_change_vote(brief)

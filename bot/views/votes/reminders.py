@@ -6,7 +6,7 @@ A warning says who has taken part, and never how anyone voted.
 from bot.rules.decision.stages import is_consensus_first
 from bot.services.briefs.decision import DecisionBrief
 from bot.services.decisions.reminders import OPENED
-from bot.text import Words, own
+from bot.text import Words, own, person
 from bot.views.components.blocks import Message, actions, header, message, paragraph, primary, rich
 from bot.views.components.cover import describe_not_covered
 from bot.views.components.message_parts import Data, renders, renders_expired, text_of
@@ -64,7 +64,7 @@ def render_request(brief: DecisionBrief, words: Words, *notes: str, heading: str
 @renders("reminder")
 def reminder(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Ask for a vote when it opens, and again before it closes. Return None if the reader no longer owes one."""
-    reader, slot, seat = brief.reader, text_of(data, "slot"), text_of(data, "seat")
+    reader, slot = brief.reader, text_of(data, "slot")
     if running(brief) and slot == "discussion":
         if brief.periods.discussed_until:
             return render_request(brief, words, words.say("discussion-you"))
@@ -75,12 +75,17 @@ def reminder(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
         return None
     if data.get("everybody"):
         return render_request(brief, words, words.say("request-everyone"))
+    return render_request(brief, words, *list_notes(brief, data, words))
+
+
+def list_notes(brief: DecisionBrief, data: Data, words: Words) -> list[str]:
+    """List what a request or reminder says besides the deadline and the proposal."""
+    reader, slot, seat = brief.reader, text_of(data, "slot"), text_of(data, "seat")
     is_deputy = reader is not None and seat in reader.acting_for and seat not in reader.seats
     notes = [words.say("request-as-deputy", seat=sitting(brief, seat, words))] if is_deputy else []
     notes += [words.say("request-place-free")] if data.get("place_free") else []
     notes += _warn_if_not_covered(brief, seat, words) if slot != OPENED else []
-    notes += list_extensions(brief, words)
-    return render_request(brief, words, *notes)
+    return [*notes, *list_extensions(brief, words)]
 
 
 def _warn_if_not_covered(brief: DecisionBrief, seat: str, words: Words) -> list[str]:
@@ -109,6 +114,19 @@ def vote_asked(brief: DecisionBrief, data: Data, words: Words) -> Message:
     notes = [words.say("vote-unseen", why=text_of(data, "unseen"))] if "unseen" in data else []
     notes.append(words.say("vote-unseen-extended" if data.get("is_extended") else why))
     return render_request(brief, words, *notes, words.say("request-earlier-vote") if has_voted else "")
+
+
+@renders("deputy-shut-out")
+def render_shut_out(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
+    """Ask a member to vote in their deputy's place, or tell an officer why the deputy can't."""
+    if not running(brief):
+        return None
+    member = text_of(data, "member")
+    people = {"deputy": person(text_of(data, "deputy")), "member": person(member)}
+    lead, why = words.say("deputy-shut-out", **people), words.say("deputy-shut-out.why", **people)
+    if brief.reader is not None and brief.reader.person.id == member and brief.reader.owes:
+        return render_request(brief, words, f"{lead}. {why}")
+    return compose_about(brief, words, lead, why, words.say("deputy-shut-out.stands"))
 
 
 @renders("nudge")

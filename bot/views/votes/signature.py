@@ -6,6 +6,7 @@ from datetime import datetime
 
 from bot.rules.facts.findings import Waiting
 from bot.services.briefs.decision import DecisionBrief
+from bot.services.decisions.spending_notices import OVERTAKEN
 from bot.services.results.status import SUPERSEDED, State
 from bot.text import Words, own, own_lines, strong
 from bot.text.catalogue import choose_urgent_key
@@ -44,7 +45,7 @@ from bot.views.decisions.status import (
 )
 from bot.views.decisions.tallies import list_for_signatory
 from bot.views.decisions.turnout import on_word
-from bot.views.decisions.wording import kept, to_read
+from bot.views.decisions.wording import kept, name_replaced, to_read
 from storage.facts import Signature
 
 NATURE = 1900
@@ -150,7 +151,13 @@ def _render_answer(brief: DecisionBrief, signature: Signature, words: Words) -> 
         Links(to_read(brief, words)),
         *buttons.offer_papers(brief, words),
     )
-    again = (words.say("signature-still-open"), *details, actions("signature", _render_sign_button(brief, words)))
+    revival = NextSteps(brief, brief.outcome, words).describe_revival() if brief.outcome else ""
+    again = (
+        revival,
+        words.say("signature-still-open"),
+        *details,
+        actions("signature", _render_sign_button(brief, words)),
+    )
     if signature.signed and is_stopped(brief):
         return _render_stop(brief, words, lead)
     can_sign = answer == "declined" and (brief.reader is None or brief.reader.is_signatory)
@@ -173,14 +180,27 @@ def _list_replaced(brief: DecisionBrief, words: Words) -> list[str]:
 
 
 @renders("signed-disputed")
-def render_spending_notice(brief: DecisionBrief, _data: Data, words: Words) -> Message:
+def render_spending_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell someone who was told that spending could start that it must stop or, once that has ended, may resume."""
+    lead = words.say("spending-can-resume", money="yes" if involves_spending(brief) else "no")
+    return _render_permission(brief, data, words, lead)
+
+
+@renders("spending-starts")
+def render_replacement_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
+    """Tell someone who was told to stop that spending can start under the decision that replaced that one."""
+    lead = words.say("replacement-can-start", money="yes" if involves_spending(brief) else "no")
+    return _render_permission(brief, data, words, lead, name_replaced(brief, words))
+
+
+def _render_permission(brief: DecisionBrief, data: Data, words: Words, lead: str, *details: str) -> Message:
+    if data.get(OVERTAKEN):
+        return compose_about(brief, words, words.say("spending-notice-overtaken"))
     if not brief.status.allows_action or brief.outcome is None:
         return _render_stop(brief, words, buttons.explain(brief, words))
     lines = NextSteps(brief, brief.outcome, words).list_lines()
     result = words.say("full-stop", sentence=name_status(brief.status, words))
-    lead = Heading(words.say("spending-can-resume", money="yes" if involves_spending(brief) else "no"))
-    return compose_about(brief, words, lead, result, *lines, facts=[get_cost(brief, words)])
+    return compose_about(brief, words, Heading(lead), result, *details, *lines, facts=[get_cost(brief, words)])
 
 
 @renders("action-vote-lost")

@@ -19,6 +19,7 @@ from bot.services.decisions.casting_vote import decline_casting_vote, give_casti
 from bot.services.decisions.signature import sign
 from bot.services.web.address_changes import change_own_address
 from bot.services.web.sign_in import issue_link_code
+from bot.views.components.blocks import get_options
 from bot.views.components.form import NarrowedPicker
 from bot.web.portal import fields
 from bot.web.portal import page as portal_page
@@ -369,7 +370,7 @@ def find_control(view: View, name: str) -> tuple[Control, dict[str, Any] | None]
             fields.sends_changes(control) if is_field else control.element["type"] == "button"
         ):
             return control, None
-        for index, option in enumerate(() if is_field else control.element.get("options", ())):
+        for index, option in enumerate(() if is_field else get_options(control.element)):
             if name == f"{control.name}.{index}":
                 return control, option
     raise NotOfferedError

@@ -12,6 +12,7 @@ from bot.services.briefs.meeting import meeting_brief
 from bot.services.briefs.register import BriefQuery, brief
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.reminders.standing_messages import COPY
 from bot.services.restore.holds import GateQuery, pass_gate
 from bot.services.shared_writes.files import FILE, ORIGINAL, forms_of, languages_of, list_variants
 from bot.services.web.pages import (
@@ -26,17 +27,18 @@ from bot.text import own, person
 from bot.views.bodies.restore import TITLE as PAUSED
 from bot.views.bodies.restore import render_pause
 from bot.views.components.blocks import FOOTER, actions, button, divider, paragraph, rich, section
-from bot.views.decisions.own_vote import can_vote
+from bot.views.decisions.own_vote import has_answered, needs_vote_buttons
 from bot.views.decisions.wording import read_in, running
 from bot.views.duties.home import home
 from bot.views.meetings.notice import coming, where
 from bot.views.meetings.papers import offer_uploads
 from bot.views.messages import render
+from bot.views.votes.details import render_details
 from bot.views.votes.receipts import render_own_vote
 from bot.web.portal.page import Page, list_controls
 from bot.web.portal.rendering import REFUSED
-from storage.message_kinds import get_kind, has_trait
-from storage.message_traits import Edits, Load, Sending, Source
+from storage.message_kinds import get_kind, has_trait, list_kinds
+from storage.message_traits import Edits, Load, Request, Sending, Source
 
 if TYPE_CHECKING:
     from bot.message_loading import About
@@ -122,9 +124,14 @@ class Reader:
         if about is None:
             return None
         query = SubjectQuery(act=self.act, body=about.body.id, decision=about.decision.id)
+        if not notes and _is_shown_as_details(about, linked):
+            others = await self._list_own(query, (), None, about, omit=list_kinds(Request.STANDING))
+            blocks = _join(render_details(about, self.words)["blocks"], others)
+            return self._build(path, "web-decision", about.body.name, blocks)
+        omit = (COPY,) if running(about) and not needs_vote_buttons(about) else ()  # It always has the vote buttons.
         shared = render("result" if about.outcome is not None else "card", about, {}, (self.words,))
-        above, card = await self._list_own(query, notes, linked, about), shared.blocks if shared else []
-        if running(about) and not _may_press_vote(about):
+        above, card = await self._list_own(query, notes, linked, about, omit=omit), shared.blocks if shared else []
+        if running(about) and not needs_vote_buttons(about):
             card = _without(card, {(f"vote.{choice.value}", about.decision.id) for choice in Choice})
             has_voted = about.reader is not None and about.reader.my_ballot is not None
             if not above or (has_voted and not _list_offers(notes) and CHANGE_VOTE not in dict(_list_offers(above))):
@@ -166,11 +173,18 @@ class Reader:
         return self._build(path, "web-meeting", meeting.body.name, blocks)
 
     async def _list_own(
-        self, query: SubjectQuery, notes: Sequence[Block], linked: OutboxMessage | None, about: About
+        self,
+        query: SubjectQuery,
+        notes: Sequence[Block],
+        linked: OutboxMessage | None,
+        about: About,
+        *,
+        omit: Container[str] = (),
     ) -> list[Block]:
         """Return what goes above the channel's message: any notes, the linked message and the reader's latest one.
 
-        A note with buttons takes the place of the others, as it would replace the message in Slack.
+        A note with buttons takes the place of the others, as it would replace the message in Slack. Messages of the
+        kinds in `omit` are left out.
         """
         if _list_offers(notes):
             return list(notes)
@@ -178,7 +192,8 @@ class Reader:
             return _join(notes, await self.render_message(linked))
         parts, messages = [], await self.store.read(list_own_messages, query)
         proxies = await self._render_open_proxies(messages, about)
-        if linked is not None and _is_shown_by(linked, proxies):
+        messages = [message for message in messages if message.kind not in omit]
+        if linked is not None and (linked.kind in omit or _is_shown_by(linked, proxies)):
             linked = None
         for message in messages:
             if _is_shown_by(message, proxies):
@@ -200,7 +215,8 @@ class Reader:
         """Render the request for each proxy that the reader can still cast or change, by the proxy's ID."""
         requests = {}
         for message in messages:
-            if message.kind == "proxy-ballot" and _list_offers(blocks := await self.render_message(message, about)):
+            is_request = has_trait(message.kind, Request.PROXY_VOTE)
+            if is_request and _list_offers(blocks := await self.render_message(message, about)):
                 requests[message.data.get("proxy")] = blocks
         return requests
 
@@ -251,12 +267,13 @@ class Reader:
         return Page(path=path, title=self.words.say(title), body_name=body_name, views=[view])
 
 
-def _may_press_vote(decision: DecisionBrief) -> bool:
-    """Return whether the card's vote buttons are of any use. At a meeting, they tell a latecomer what to do first."""
-    reader = decision.reader
-    if reader is None or reader.owes or can_vote(decision):
-        return True
-    return decision.room is not None and reader.my_ballot is None and not reader.recused
+def _is_shown_as_details(about: DecisionBrief, linked: OutboxMessage | None) -> bool:
+    """Return whether the reader is back at a confidential vote that they have answered, which has one window."""
+    if about.decision.confidential is None or about.withheld or not running(about) or not has_answered(about):
+        return False
+    if linked is None:
+        return about.room is None  # A meeting's page has its open votes in brief.
+    return linked.kind == COPY or has_trait(linked.kind, Request.VOTE)
 
 
 def _is_shown_by(message: OutboxMessage, proxies: Container[object]) -> bool:

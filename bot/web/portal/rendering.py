@@ -17,6 +17,7 @@ from markupsafe import Markup
 
 from bot.documents.writers.page import STYLE
 from bot.text import BOTH, tongues
+from bot.views.components.blocks import get_options
 from bot.web.portal import fields
 from bot.web.portal.addresses import get_address
 from bot.web.portal.page import cut_to_page, find_page_end, is_answered, list_block_controls, list_controls
@@ -157,7 +158,7 @@ class Renderer:
                 return render_button(element["text"]["text"], control.name, primary=is_primary, aria_label=spoken)
             case "overflow" | "static_select":
                 label = element["placeholder"]["text"] if "placeholder" in element else self.words.say("web-more")
-                options = enumerate(element["options"])
+                options = enumerate(get_options(element))
                 choices = [
                     render_button(option["text"]["text"], f"{control.name}.{index}") for index, option in options
                 ]

@@ -56,14 +56,15 @@ async def the_agenda_is_set_by_two(room):
 
 @clause("5.5")
 async def papers_are_added_and_go_out_with_the_agenda(room):
-    """An item's proposer or the secretary adds papers, and the secretary circulates them. Late papers are marked."""
+    """An item's proposer or the secretary adds papers, and they go out with the agenda. Late papers are marked."""
     await room.types("SECRETARY", "/quorate agenda")
     await room.taps("SECRETARY", "agenda.paper")
+    await room.taps("SECRETARY", "agenda.paper-link")
     paper = {"title": "Clinic rota", "link": "https://files.example/rota"}
     await room.sends("SECRETARY", item=room.choice("SECRETARY", "Flu clinics"), **paper)
     await room.leaves("SECRETARY")
     await room.types("SECRETARY", "/quorate agenda")
-    await room.taps("SECRETARY", "agenda.papers-out")
+    await room.taps("SECRETARY", "agenda.send")
     assert "https://files.example/rota" in await room.said("Agenda and papers")
 
 

@@ -193,6 +193,6 @@ async def test_raw_deliveries_give_the_apps_status(r, listen):
     assert (await deliver_raw(r, "events_api", payload, wrong=True)).status == 401
     assert (await deliver_raw(r, "events_api", payload, skew=-600)).status == 401
     bad = {"X-Slack-Signature": "v0=nothing"}
-    assert (await deliver_raw(r, "events_api", b"{not json", headers=bad)).status == 500  # Bolt parses before it checks
+    assert (await deliver_raw(r, "events_api", b"{not json", headers=bad)).status == 401
     assert listener.requests[-1][1] == "{not json"
     assert len(heard) == 2

@@ -8,7 +8,7 @@ import pytest
 from bot.delivery import outbox, rate_limits
 from bot.delivery.rate_limits import Priority, choose_priority, pause_edits, reserve_edit
 from storage.facts import Act, OutboxMessage
-from storage.facts.acts import WITHHELD, Redraw
+from storage.facts.acts import WITHHELD, Redraw, Turn
 from storage.facts.limits import RecentEdits
 from storage.proof.erasing import AFTER_ERASURE
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
@@ -98,7 +98,8 @@ def test_edits_continue_if_the_clock_goes_back():
         ({"sent_hash": ""}, "new", False, Priority.URGENT),
         ({"redraw": Redraw.OWN}, "new", True, Priority.URGENT),
         ({"redraw": Redraw.OTHERS}, "new", True, Priority.OTHER),
-        ({"data": {AFTER_ERASURE: True}}, "new", False, Priority.URGENT),
+        ({"data": {AFTER_ERASURE: True}, "turn": Turn.HIDES_FROM_OUTSIDER}, "new", False, Priority.URGENT),
+        ({"data": {AFTER_ERASURE: True}}, "new", False, Priority.OTHER),
         ({"to": CHANNEL}, WITHHELD, False, Priority.URGENT),
         ({"to": CHANNEL, "sent_hash": "old:one"}, "new:two", False, Priority.URGENT),
         ({"to": CHANNEL, "sent_hash": "old:one"}, "new:one", False, Priority.CHANNEL),

@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-RELEASE = Path(__file__).parent / "0.7.0"
+RELEASE = Path(__file__).parent / "0.8.0"
 
 
 def write_samples(path, samples):

@@ -9,8 +9,6 @@ from tests.released.outputs.commands import record_files
 from tests.released.outputs.samples import read_samples
 from tests.released.outputs.vocabulary import record_vocabulary
 
-DEPUTY_ROLES = {"Deputy for": "Dental Collaborative Lead", "Dirprwy ar ran": "Arweinydd Cydweithredol Deintyddol"}
-
 
 @pytest.fixture
 def reworded_screens(monkeypatch):
@@ -34,14 +32,5 @@ def test_rewording_the_screens_changes_nothing(briefs, reworded_screens):
     assert record_vocabulary(briefs) == read_samples("vocabulary")
 
 
-def name_deputy(line):
-    """Make the change that the upgrade steps for 0.8.0 announce: a deputy's role in the register of interests."""
-    for prefix, role in DEPUTY_ROLES.items():
-        for cells in ("Person U41,{},,,,,,,,", '{{"name": "Person U41", "seat": "{}", "kind": null'):
-            line = line.replace(cells.format(role), cells.format(f"{prefix} {role}"))
-    return line
-
-
 def test_commands_write_the_files_of_the_release(database, tmp_path):
-    expected = {name: list(map(name_deputy, lines)) for name, lines in read_samples("files").items()}
-    assert record_files(tmp_path, database) == expected
+    assert record_files(tmp_path, database) == read_samples("files")

@@ -63,9 +63,9 @@ async def test_any_line_can_be_a_standing_item_and_none_is_added(world):
 
 async def test_a_line_that_looks_like_an_existing_item_can_be_separate_business(world):
     meeting = await called(world, matters="Physio")
-    check = await show(world, meeting, "Declarations of interest and dispensation requests", "Physio")
-    await check.answer({DECLARATIONS: KEPT, "Physio": KEPT})
-    assert len({item.matter for item in await matters(world, meeting)}) == 3
+    check = await show(world, meeting, "Declarations of interest", "Physio")
+    await check.answer({"Physio": KEPT})
+    assert len({item.matter for item in await matters(world, meeting)}) == 2
 
 
 async def test_new_wording_renames_an_item_and_it_keeps_its_ruling(world):
@@ -112,7 +112,7 @@ async def test_a_confidential_item_with_no_match_comes_first_and_needs_an_answer
     assert next(iter(check.presets.items())) == (STAFFING, "")
     assert list_codes(await check.answer()) == [UNCHECKED]
     await check.answer({STAFFING: "3. Grievance"})
-    assert (await titles(world, meeting))[-2:] == ["3. Grievance", "3.1 Settlement"]
+    assert (await titles(world, meeting))[-3:] == ["3. Grievance", "3.1 Settlement", "4. Flu clinics"]
     public = str(await look(world, meeting))
     assert "Grievance" not in public
     assert "Settlement" not in public
@@ -128,7 +128,7 @@ async def test_someone_who_must_withdraw_can_place_an_item_but_not_read_or_renam
     assert "Grievance" not in str(check.rows)
     assert "Bullying" not in str(check.rows)
     await check.answer({next(iter(check.rows)): "9. Staffing"})
-    assert (await titles(world, meeting))[3:] == ["9. Grievance"]
+    assert (await titles(world, meeting))[2:] == ["9. Grievance", "Any other business"]
 
 
 async def test_two_items_cannot_share_a_line(world):
@@ -148,19 +148,19 @@ async def test_the_check_is_shown_again_after_a_change(world, change):
 
 
 @pytest.mark.parametrize(
-    ("line", "is_preset"),
+    ("line", "is_clear"),
     [
         ("Confirmation of minutes of 2025 AGM", False),
         ("September minutes", False),
         ("Minutes of the last meeting", True),
     ],
 )
-async def test_an_approval_of_minutes_always_shows_their_date(world, line, is_preset):
+async def test_an_approval_of_minutes_always_shows_their_date(world, line, is_clear):
     meeting = await called(world, matters="")
     check = await show(world, meeting, *FINAL[:2], f"3. {line}", minutes_date="2026-10-01")
-    (row,) = (label for label in check.rows if label.startswith("Minutes of the meeting on 1 October 2026"))
-    assert check.presets[row] == (f"3. {line}" if is_preset else "")
-    await check.answer({row: f"3. {line}"})
+    rows = [label for label in check.rows if label.startswith("Minutes of the meeting on 1 October 2026")]
+    assert [check.presets[row] for row in rows] == ([] if is_clear else [""])
+    await check.answer(dict.fromkeys(rows, f"3. {line}"))
     assert await titles(world, meeting) == [*FINAL[:2], f"3. {line} (1 October 2026)"]
 
 
@@ -180,13 +180,13 @@ async def test_minutes_that_no_line_mentions_are_kept_without_a_question(world):
     assert [preset for row, preset in check.presets.items() if row.startswith("Minutes")] == [KEPT]
 
 
-async def test_later_minutes_take_the_line_that_was_chosen_for_them(world):
+async def test_later_minutes_take_the_line_that_was_pasted_for_them(world):
     meeting = await called(world, matters="")
     check = await show(world, meeting, "3. Follow-up", "4. Previous record", "5. Minutes", "6. Matters arising")
-    await check.answer({"Minutes of the last meeting": "4. Previous record"})
+    await check.answer()
     await world.do(add_items, AddItems, SECRETARY, meeting=meeting, titles="", minutes_date="2026-10-01")
     items = await world.look(lambda tx: tx.items(meeting))
-    assert [item.label for item in items if item.kind is ItemKind.MINUTES] == ["4."]
+    assert [item.label for item in items if item.kind is ItemKind.MINUTES] == ["5."]
 
 
 async def test_deferred_confidential_business_is_renamed_by_a_notice_and_withheld_from_it(world):
@@ -202,7 +202,7 @@ async def test_deferred_confidential_business_is_renamed_by_a_notice_and_withhel
     check = await Check(world, LEAD, call_meeting, CallMeeting, matters="4. Roof\n5. Grievance", **form).show()
     meeting = (await check.answer({STAFFING: "5. Grievance"})).meeting
     assert (await titles(world, meeting))[-1] == "5. Grievance"
-    assert (await look(world, meeting)).sitting.matters == "4. Roof"
+    assert (await look(world, meeting)).sitting.matters == "4. Roof\n5. Personal (Part II)"
 
 
 async def test_business_in_the_notice_of_a_limited_meeting_cannot_be_reworded(world):

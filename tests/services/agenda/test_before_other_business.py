@@ -7,6 +7,7 @@ from tests.services.agenda.helpers.pasted import EN, paste, write_up
 from tests.support.services.meeting_world import add, called, look
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import SECRETARY
+from tests.support.views.kept_out import CHOICES
 
 AGENDA = "1. Apologies\n2. Declarations of interest\n3. Grounds\n4. Any other business\n"
 
@@ -22,5 +23,7 @@ async def test_a_new_item_goes_before_other_business(world, ending):
 
 async def test_a_write_up_offers_the_place_before_other_business(world):
     brief = await look(world, await write_up(world, AGENDA + "5. Date of next meeting"), SECRETARY)
-    (field,) = (block for block in render_missing_item(brief, EN)["blocks"] if block.get("block_id") == "after")
+    (field,) = (
+        block for block in render_missing_item(brief, EN, CHOICES)["blocks"] if block.get("block_id") == "after"
+    )
     assert field["element"]["initial_option"]["text"]["text"].endswith("Grounds")

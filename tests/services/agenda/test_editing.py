@@ -82,7 +82,7 @@ async def test_nothing_is_decided_under_a_standing_item_or_carried_from_it(world
     assert (await stored(world, other)).state is ItemState.DONE
 
 
-async def test_items_are_added_ordered_and_removed_and_part_two_stays_last(either):
+async def test_items_are_added_ordered_and_removed_and_a_confidential_one_moves_like_any_other(either):
     meeting = await called(either)
     await either.do(add_items, AddItems, SECRETARY, meeting=meeting, titles="1. Contract\n\n2. Parking")
     ids = await agenda(either, meeting)
@@ -92,7 +92,7 @@ async def test_items_are_added_ordered_and_removed_and_part_two_stays_last(eithe
     await either.do(move_item, MoveItem, SECRETARY, item=ids["Contract"], by=-1)
     await edit(either, ids["Parking"], position="3", presenter=LEAD, minutes="20", title="Car parking")
     await remove(either, ids[WINTER])
-    assert list(await agenda(either, meeting)) == [WELCOME, DECLARATIONS, "Car parking", FLU, OTHER, "Contract"]
+    assert list(await agenda(either, meeting)) == [WELCOME, "Contract", "Car parking", DECLARATIONS, FLU, OTHER]
     item = await stored(either, ids["Parking"])
     assert (item.presenter, item.minutes_allowed) == (LEAD, 20)
     logged = {f"slack:agenda:item-{name}" for name in ("added", "moved", "edited", "renamed", "left-out")}

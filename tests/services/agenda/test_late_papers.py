@@ -1,4 +1,4 @@
-"""A paper that is added or withdrawn after the agenda went out is dated, offered to members, and minuted.
+"""A paper that is added or withdrawn after the agenda went out is dated and offered to members, but not minuted.
 
 The cluster's papers are due five clear days before 3 December, which is 27 November.
 """
@@ -42,8 +42,8 @@ async def send_on_time(world):
     item = (await add(world, meeting, "gp", title="Parking", papers=MAP)).item
     for seat in ("lead", "development-manager"):
         await agree(world, meeting, seat)
-    world.now += timedelta(minutes=1)
-    assert (await sends(world, meeting)).late == 0
+    papers = (await look(world, meeting)).around.papers
+    assert (papers.sent_at, papers.late) == (world.now, 0)
     return meeting, item
 
 
@@ -67,7 +67,7 @@ async def read_minutes(world, meeting, reader=SECRETARY):
 
 
 @pytest.mark.parametrize("route", ["link", "upload", "editor"])
-async def test_a_late_paper_changes_the_agenda_and_is_offered_dated_and_minuted(world, route):
+async def test_a_late_paper_changes_the_agenda_and_is_offered_and_dated(world, route):
     meeting, item = await send_on_time(world)
     world.now = LATE
     if route == "editor":
@@ -93,7 +93,7 @@ async def test_a_late_paper_changes_the_agenda_and_is_offered_dated_and_minuted(
     document = said_in(agenda.agenda(brief, SAY, agenda.Uploaded(uploads)))
     assert ("Added 24 Nov" in document, document.count("Added late, on 3 Dec")) == (True, 1)
     await hold(world, meeting)
-    assert "1 paper was added late, on Thursday 3 December 2026." in await read_minutes(world, meeting)
+    assert "added late" not in await read_minutes(world, meeting)
 
 
 @pytest.mark.parametrize(
@@ -117,7 +117,7 @@ async def test_with_no_deadline_a_paper_is_late_once_the_agenda_has_gone_out(wor
     assert (papers.is_late(world.now), papers.is_late(world.now + timedelta(minutes=1))) == (False, True)
 
 
-async def test_papers_that_go_out_together_prompt_no_one(world):
+async def test_papers_that_follow_the_agenda_are_late_together(world):
     meeting = await called(world)
     item = (await add(world, meeting, "gp", papers=MAP)).item
     await world.do(edit_item, EditItem, SECRETARY, item=item, papers="")
@@ -128,7 +128,7 @@ async def test_papers_that_go_out_together_prompt_no_one(world):
     await sends(world, meeting)
     page = show(pages.agenda(await look(world, meeting, GP), SAY))
     assert ("sent 6 days late" in page, "added late" in page, "withdrawn" in page) == (True, False, False)
-    assert await world.parcels("papers-changed") == []
+    assert [offer["to"] for offer in await world.parcels("papers-changed")] == [SECRETARY]
 
 
 async def test_the_secretary_is_asked_once_when_an_author_changes_papers(world):
@@ -140,8 +140,9 @@ async def test_the_secretary_is_asked_once_when_an_author_changes_papers(world):
 
 
 @pytest.mark.parametrize("route", ["link", "upload", "erasure"])
-async def test_a_withdrawn_paper_changes_the_agenda_and_is_minuted(world, route):
+async def test_a_withdrawn_paper_changes_the_agenda_but_not_the_minutes(world, route):
     meeting, item = await send_on_time(world)
+    world.now += timedelta(minutes=1)
     paper = (await upload(world, item)).split()[-1]
     world.now += timedelta(hours=1)
     await world.do(send_agenda, SendAgenda, SECRETARY, meeting=meeting)
@@ -158,7 +159,7 @@ async def test_a_withdrawn_paper_changes_the_agenda_and_is_minuted(world, route)
     assert "1 paper was withdrawn on 3 Dec." in write_text("agenda", brief, {}, SAY)
     assert "1 paper was withdrawn on 3 Dec." in said_in(agenda.agenda(brief, SAY))
     await hold(world, meeting)
-    assert "1 paper was withdrawn on Thursday 3 December 2026." in await read_minutes(world, meeting)
+    assert "withdrawn" not in await read_minutes(world, meeting)
 
 
 async def test_a_new_title_for_a_link_is_neither_late_nor_a_withdrawal(world):
@@ -199,8 +200,4 @@ async def test_changes_to_a_confidential_items_papers_stay_in_part_two(world):
     assert "2 papers were added late" in " ".join(read(private.blocks))
     public = [private.text, write_text("agenda", member, {}, SAY), str(AT_MEETINGS["agenda"](channel, {}, SAY).blocks)]
     public.append(said_in(agenda.agenda(channel, SAY)))
-    await hold(world, meeting)
-    part_one, _, part_two = (await read_minutes(world, meeting)).rpartition("Parking")
-    assert ("added late" in part_two, "withdrawn" in part_two) == (True, True)
-    public += [part_one, await read_minutes(world, meeting, None)]
     assert [text for text in public if "added late" in text.lower() or "withdrawn" in text] == []

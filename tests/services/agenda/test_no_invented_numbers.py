@@ -22,6 +22,7 @@ from tests.support.services.conflicts.item_conflicts import declare, rule
 from tests.support.services.meeting_world import LEAD, add, agree, called, look
 from tests.support.services.meetings.proxy_world import start
 from tests.support.services.world import SEATS, SECRETARY, Query
+from tests.support.views.kept_out import CHOICES
 from tests.support.views.papers.reading import lines, said
 
 CY = words("cy")
@@ -75,7 +76,7 @@ async def test_a_ratification_that_her_agenda_omits_has_no_number(world):
     keys = [label.cited for label in brief.labels.values()]
     assert all(keys)
     assert len(set(keys)) == len(keys)
-    form = edit_item(brief, brief.agenda[2][1], EN)
+    form = edit_item(brief, brief.agenda[2][1], EN, CHOICES)
     (position,) = (block for block in form["blocks"] if block.get("block_id") == "position")
     offered = [option["text"]["text"] for option in get_options(position["element"])]
     assert [*offered[:4], offered[5]] == ["1", "2", "3", "4", "5"]
@@ -98,7 +99,7 @@ async def test_a_section_title_has_no_outcome_or_interest_and_travels_only_with_
     line, interest, *rest = read_after(text, "## 6. Pharmacy bid", 4)
     assert line == "Date of next meeting"
     assert interest.endswith("had an interest and could take no part (see item 2).")
-    assert rest == ["NOTED.", "# Actions"]
+    assert rest == ["NOTED.", "# Financial log"]
     assert await summarise(world, meeting) == ["Deferred: Flu clinics (item 4)."]
     assert await list_carried(world) == ["Flu clinics", "ITEMS FOR INFORMATION"]
 
@@ -145,36 +146,27 @@ async def test_a_confidential_item_is_cited_by_a_letter_that_never_changes(world
     assert cited == ["confidential item B", "confidential item C", "part of item 3", "item 4"]
     assert cite_items(items[:2], brief, EN) == "confidential items B and C"
     assert cite_items(items[1:], brief, CY) == "eitem gyfrinachol C, is-eitem o eitem 3 ac eitem 4"
-    assert [line for line in lines(agenda(brief, EN)) if "will be taken" in line] == [
-        f"- {name} will be taken in Part II (Personal)."
-        for name in ("Confidential item B", "Item 3", "Confidential item C")
+    closed = [line.partition(" | ") for line in lines(agenda(brief, EN)) if "Personal (Part II)" in line]
+    assert [(number, title) for number, _, title in closed] == [
+        ("3", "Personal (Part II)"),
+        ("", "Confidential item C: Personal (Part II)"),
+        ("", "Confidential item B: Personal (Part II)"),
     ]
     posted = plainly(agenda_message(await look(world, meeting), {}, EN).text)
     assert "Confidential item B" in posted
     assert not any(title in posted for title in ("Claim", "Lease", "Sick pay"))
 
 
-async def test_part_one_cites_an_item_that_was_left_until_last_in_the_place_of_its_number(world):
+async def test_part_one_has_a_closed_item_in_its_place_under_its_public_title(world):
     meeting = await paste_agenda(world, *OPENING, "3. Roof", "Quotes attached.", "4. Staff", "5. Hall", "6. Car park")
     await mark(world, meeting, "Staff")
     await start(world, meeting, 9)
-    text = await take(world, meeting, dict.fromkeys(("Roof", "Hall", "Car park", "Staff"), "done"))
+    text = await take(world, meeting, dict.fromkeys(("Roof", "Staff", "Hall", "Car park"), "done"))
     assert read_after(text, "## 3. Roof", 5) == [
         *("Quotes attached.", "NOTED."),
-        *("## 4. Confidential item", "This item was taken in Part II. The reason given was “Personal”.", "## 5. Hall"),
+        *("## 4. Personal", "This item was taken in Part II.", "## 5. Hall"),
     ]
     assert not any("order in which" in line for line in text)
-
-
-async def test_part_one_gives_a_reason_once_for_items_that_follow_each_other(world):
-    meeting = await paste_agenda(world, *OPENING, "3. Staff", "4. Claim", "5. Hall", "6. Lease")
-    for title in ("Staff", "Claim", "Lease"):
-        await mark(world, meeting, title)
-    await start(world, meeting, 9)
-    text = await take(world, meeting, dict.fromkeys(("Staff", "Claim", "Hall", "Lease"), "done"))
-    given = "This item was taken in Part II. The reason given was “Personal”."
-    again = "This item was taken in Part II for the same reason."
-    assert [line for line in text if line.startswith("This item was taken")] == [given, again, given]
 
 
 async def test_part_one_of_the_minutes_never_has_a_confidential_title(world):
@@ -192,7 +184,7 @@ async def test_part_one_of_the_minutes_never_has_a_confidential_title(world):
     headings = [
         part_one[at - 1] for at, line in enumerate(part_one) if line.startswith("This item was taken in Part II")
     ]
-    assert headings == ["## 3. Confidential item", "## Confidential item A"]
+    assert headings == ["## 3. Personal", "## Confidential item A: Personal"]
     assert not any(title in line for line in part_one for title in ("Staff", "Sick pay", "Grievance"))
     assert "## Confidential item A: Grievance" in text
     assert "Grievance" not in str(list(lines(minutes(await look(world, meeting), EN))))

@@ -9,10 +9,11 @@ from sqlalchemy import text
 
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.pasting import LastAgendaQuery, find_last_agenda
-from bot.services.briefs.redacted import split_notice
 from bot.services.matters.headings import list_headings
-from bot.services.meetings.agenda_check import KEEP, ROW_PREFIX, UNCHECKED, LineAnswers
+from bot.services.matters.notices import split_notice
+from bot.services.meetings.agenda_check import ROW_PREFIX, UNCHECKED, LineAnswers
 from bot.services.meetings.agenda_editing import AddItems, add_items
+from bot.services.meetings.agenda_questions import KEEP
 from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.views.meetings.agenda_editing import add_last_agenda
 from storage.facts import ItemKind
@@ -73,10 +74,10 @@ async def test_a_proxy_vote_reaches_neither_the_item_after_a_mistyped_number_nor
     assert await list_proxy_votes(world, meeting, "Minibus bid") == [None]
 
 
-async def test_the_outline_is_shown_and_only_business_and_the_declarations_have_menus(world):
+async def test_the_outline_is_shown_and_a_matched_standing_item_has_no_menu(world):
     check = await show(world, await called(world, matters=""), *OPENING, "3. Roof", "Tiles", "a) Lead", "AOB")
     assert check.outline == [*OPENING, "3. Roof", "- Tiles", "- a) Lead", "AOB"]
-    assert check.presets == {DECLARATIONS: OPENING[1]}
+    assert check.presets == {}
 
 
 @pytest.mark.parametrize("line", ["Staffing", "- Staffing", "12 Staffing", "3.1 Staffing"])
@@ -312,7 +313,7 @@ async def test_a_long_note_is_kept_whole_and_is_withheld_with_its_item(world):
     meeting = await called(world, matters=f"3. Staff\n{note}\n4. Hall")
     assert " ".join(await read_headings(world, meeting)) == note
     await mark(world, meeting, "Staff")
-    assert (await look(world, meeting)).sitting.matters == "4. Hall"
+    assert (await look(world, meeting)).sitting.matters == "3. Personal (Part II)\n4. Hall"
 
 
 async def test_a_figure_that_an_earlier_release_took_as_a_number_stays_one(world):
@@ -378,7 +379,7 @@ async def test_a_long_line_whose_number_restarts_in_part_two_is_withheld_from_th
     form = {"body": world.body, "kind": "additional", "date": "2026-12-03", "time": "14:00", "matters": pasted}
     check = await Check(world, LEAD, call_meeting, CallMeeting, **form).show()
     meeting = (await check.answer(confidential=["In private"])).meeting
-    assert (await look(world, meeting)).sitting.matters == "1. Roof\n2. Hall"
+    assert (await look(world, meeting)).sitting.matters == "1. Roof\n2. Hall\nPersonal (Part II)\nPersonal (Part II)"
 
 
 @pytest.mark.parametrize(
@@ -398,7 +399,7 @@ async def test_an_upgrade_keeps_the_divider_of_part_two_out_of_an_earlier_notice
         connection.execute(update, {"notice": notice, "team": "T1", "meeting": meeting})
         with Operations.context(MigrationContext.configure(connection)):
             notice_dividers.upgrade()
-    assert (await look(world, meeting)).sitting.matters == public
+    assert (await look(world, meeting)).sitting.matters == f"{public}\n4. Personal (Part II)"
 
 
 async def test_a_later_item_with_the_same_title_brings_no_confidential_line_into_the_notice(world):

@@ -44,7 +44,7 @@ async def test_part_two_is_left_out_unless_asked_for_and_is_then_on_marked_pages
     await add(world, meeting, title="Contract dispute", confidential="Commercial", **secret)
     for kind in (Document.AGENDA, Document.PACK):
         public = await download(world, meeting, kind)
-        assert "Item 6 will be taken in Part II (Commercial)." in said_in(public)
+        assert "Commercial (Part II)" in said_in(public)
         assert not any(text in repr(public) for text in ("Contract dispute", "Settle for", "example.org/advice"))
         both = await download(world, meeting, kind, part_two=True)
         start = next(at for at, part in enumerate(both.parts) if isinstance(part, Heading) and part.marking)

@@ -33,24 +33,31 @@ async def test_a_paper_has_a_title_and_a_link(world):
 
 
 @pytest.mark.parametrize(("days", "late"), [(7, 0), (6, 0), (5, 1), (1, 5)])
-async def test_papers_are_out_when_the_secretariat_says_so_and_late_after_their_day(world, days, late):
+async def test_papers_go_with_the_agenda_and_are_late_after_their_day(world, days, late):
     """Five clear days before 3 December is 27 November."""
     meeting = await called(world)
+    await adds(world, (await add(world, meeting, "gp")).item, SECRETARY)
     world.now = HELD - timedelta(days=days)
     (due,) = [one for one in named(await owed(world), "papers") if one.meeting == meeting]
     assert due.owners == (SECRETARY,)
-    refused(await sends(world, meeting, PEOPLE["gp"]), "not-running-it")
-    refused(await sends(world, meeting), "agenda-not-agreed")
     for seat in ("lead", "development-manager"):
         await agree(world, meeting, seat)
-    assert (await sends(world, meeting)).late == late
     assert not [one for one in named(await owed(world), "papers") if one.meeting == meeting]
     papers = (await look(world, meeting, LEAD)).around.papers
-    assert (papers.late, papers.clause, papers.sends) == (late, "5.5", False)
-    assert len(await world.parcels("agenda")) == 1 + len(PEOPLE) + len(ATTENDING), (
-        "with no papers to add, the agenda is not posted again"
-    )
-    refused(await sends(world, meeting), "papers-sent-already")
+    assert (papers.late, papers.clause, papers.sent_at) == (late, "5.5", world.now)
+    refused(await sends(world, meeting), "agenda-unchanged")
+    assert len(await world.parcels("agenda")) == 1 + len(PEOPLE) + len(ATTENDING)
+
+
+@pytest.mark.parametrize(("days", "is_reminded"), [(7, True), (6, False), (5, False)])
+async def test_an_agenda_without_papers_leaves_them_due_until_their_day(world, days, is_reminded):
+    meeting = await called(world)
+    world.now = HELD - timedelta(days=days)
+    for seat in ("lead", "development-manager"):
+        await agree(world, meeting, seat)
+    assert any(one.meeting == meeting for one in named(await owed(world), "papers")) is is_reminded
+    world.now = HELD - timedelta(days=4)
+    assert not any(one.meeting == meeting for one in named(await owed(world), "papers"))
 
 
 async def test_a_decision_has_papers_which_are_frozen_with_it(either):
@@ -85,16 +92,18 @@ async def test_what_is_put_to_a_meeting_begins_with_the_papers_of_its_item_and_k
     assert (await world.brief(decision)).decision.papers == papers
 
 
-@pytest.mark.parametrize("has_paper", [True, False])
-async def test_sending_papers_posts_the_agenda_again_only_if_there_are_any(world, has_paper):
+@pytest.mark.parametrize("is_ready", [True, False])
+async def test_the_agenda_is_posted_again_only_for_papers_that_came_later(world, is_ready):
     meeting = await called(world)
     item = (await add(world, meeting, "gp", title="Parking")).item
-    if has_paper:
+    if is_ready:
         await adds(world, item, SECRETARY)
     for person in (LEAD, PEOPLE["development-manager"]):
         await agree(world, meeting, person)
     world.now += timedelta(minutes=1)
+    if not is_ready:
+        await adds(world, item, SECRETARY)
     await sends(world, meeting)
     for reader in ("C0CLUSTER", PEOPLE["gp"]):
         posts = [post for post in await world.parcels("agenda") if post["to"] == reader]
-        assert [post["data"].get("with_papers") for post in posts] == [None, *[True] * has_paper]
+        assert [post["data"].get("with_papers") for post in posts] == ([True] if is_ready else [None, True])

@@ -184,13 +184,15 @@ async def test_a_number_can_be_changed_or_removed(world):
         assert (await titles(world, meeting))[2] == f"{shown} Winter pressures"
 
 
-async def test_a_confidential_line_keeps_its_number_and_leaves_the_notice_and_the_next_agenda(world):
+async def test_a_confidential_line_keeps_its_place_and_its_title_leaves_the_notice_and_the_next_agenda(world):
     meeting = await called(world, matters=TEXT)
     item = (await ids(world, meeting))["4(b)"]
+    before = list(await ids(world, meeting))
     await world.do(keep_confidential, KeepConfidential, SECRETARY, item=item, reason="Tenders")
-    assert (await titles(world, meeting))[-1] == "4(b) Mowing"
+    assert list(await ids(world, meeting)) == before
+    notice = [line.replace("Mowing", "Tenders (Part II)") for line in PASTED]
+    assert (await look(world, meeting)).sitting.matters.splitlines() == notice
     public = [line for line in PASTED if line != "b. Mowing"]
-    assert (await look(world, meeting)).sitting.matters.splitlines() == public
 
     following = await called(world, date="2027-01-14", matters="")
     last = await world.ask(find_last_agenda, LastAgendaQuery, SECRETARY, meeting=following)
@@ -217,12 +219,13 @@ async def test_a_meeting_that_is_limited_to_its_notice_can_decide_each_numbered_
     meeting = await extraordinary(world, "1. Apologies\n2. Approve the minutes\n2.1 Roof")
     house = await world.ask(lambda tx, _: load_meeting(tx, meeting, lock=False), Query, SECRETARY)
     business = await matters(world, meeting)
-    assert [(item.title, not_in_notice(house, item)) for item in business] == [
-        ("Approve the minutes", None),
-        ("Roof", None),
-    ]
-    assert not_in_notice(house, replace(business[1], title="2.1 Roof")) is None  # As an earlier release stored it.
-    assert not_in_notice(house, replace(business[1], title="Hall")).code == "not-in-the-notice"
+
+    async def check(item):
+        return await world.look(lambda tx: not_in_notice(tx, house, item))
+
+    assert [(item.title, await check(item)) for item in business] == [("Approve the minutes", None), ("Roof", None)]
+    assert await check(replace(business[1], title="2.1 Roof")) is None  # As an earlier release stored it.
+    assert (await check(replace(business[1], title="Hall"))).code == "not-in-the-notice"
 
 
 async def test_a_sub_item_keeps_its_place_and_its_words_whatever_it_starts_with(world):
@@ -286,15 +289,12 @@ async def test_a_list_that_is_bulleted_or_indented_throughout_has_no_sub_items(w
     assert (await titles(world, await called(world, matters=text)))[2:5] == ["3. Hall", "4. Roof", "5. Door"]
 
 
-@pytest.mark.parametrize(
-    ("moved", "expected"),
-    [("4", [f"4. {OTHER}", "5. Staff", "5.1 Pay"]), ("4.1", ["4. Staff", f"5. {OTHER}", "4.1 Pay"])],
-)
-async def test_a_bullet_does_not_fall_under_another_item_after_a_move_to_part_two(world, moved, expected):
+@pytest.mark.parametrize("moved", ["4", "4.1"])
+async def test_a_bullet_and_its_heading_keep_their_places_after_a_move_to_part_two(world, moved):
     meeting = await called(world, matters="Hall\nStaff\n- Pay")
     item = (await ids(world, meeting))[moved]
     await world.do(keep_confidential, KeepConfidential, SECRETARY, item=item, reason="Personal")
-    assert (await titles(world, meeting))[3:] == expected
+    assert (await titles(world, meeting))[3:] == ["4. Staff", "4.1 Pay", f"5. {OTHER}"]
 
 
 @pytest.mark.parametrize(("outcome", "kept"), [(ItemState.DONE, 0), (ItemState.DEFERRED, 1)])

@@ -104,7 +104,7 @@ async def move(world, meeting, title, places):
 async def test_parts_go_to_part_two_and_back_with_their_heading(world, text):
     meeting = await called(world, matters=text)
     await mark(world, meeting, "Staff")
-    assert list(await read_items(world, meeting)) == ["Hall", "Roof", "Staff", "Pay", "Grievance"]
+    assert list(await read_items(world, meeting)) == ["Staff", "Pay", "Grievance", "Hall", "Roof"]
     assert "Grievance" not in repr(await look(world, meeting))
     assert "Grievance" not in " ".join(lines(agenda(await look(world, meeting), EN)))
     refused(await mark(world, meeting, "Pay", ""), "heading-confidential")
@@ -128,16 +128,16 @@ async def test_a_parts_own_confidentiality_survives_the_headings_at_any_depth(wo
 async def test_a_part_that_joins_a_confidential_heading_is_confidential_at_once(world, is_late):
     meeting = await called(world, matters="Staff\nHall")
     await mark(world, meeting, "Staff")
-    assert (await titles(world, meeting))[-1] == "5. Staff"
+    assert (await titles(world, meeting))[2] == "3. Staff"
     if is_late:
         await send(world, meeting)
     world.now += timedelta(minutes=1)
-    await paste(world, meeting, "5.2 Grievance")
-    await add(world, meeting, title="5.1 Pay")
-    await renumber(world, meeting, "Hall", "5.3")
+    await paste(world, meeting, "3.2 Grievance")
+    await add(world, meeting, title="3.1 Pay")
+    await renumber(world, meeting, "Hall", "3.3")
     assert set(await list_confidential(world, meeting)) == {"Staff", "Pay", "Grievance", "Hall"}
     await send(world, meeting)
-    assert (await titles(world, meeting))[-4:] == ["5. Staff", "5.1 Pay", "5.2 Grievance", "5.3 Hall"]
+    assert (await titles(world, meeting))[2:6] == ["3. Staff", "3.1 Pay", "3.2 Grievance", "3.3 Hall"]
 
 
 async def test_a_late_part_keeps_the_number_of_the_heading_that_it_named(world):
@@ -252,7 +252,7 @@ async def test_after_a_move_each_number_still_shows_its_heading(world, text, tit
 
 
 @pytest.mark.parametrize(
-    ("text", "last"), [(LETTERED, [OTHER, "Confidential item A: Roof"]), (BULLETED, [f"4. {OTHER}", "5. Roof"])]
+    ("text", "last"), [(LETTERED, ["Confidential item A: Roof", OTHER]), (BULLETED, ["4. Roof", f"5. {OTHER}"])]
 )
 async def test_the_parts_of_a_removed_heading_stay_confidential_and_join_no_other(world, text, last):
     meeting = await called(world, matters=text)

@@ -8,7 +8,7 @@ from bot.services.agenda.pasting import LastAgendaQuery, find_last_agenda
 from bot.services.meetings.agenda_editing import EditItem, edit_item
 from bot.views.meetings.agenda_editing import add_last_agenda
 from bot.views.papers.minutes import minutes
-from tests.services.agenda.helpers.agenda_check import KEPT, list_codes, show
+from tests.services.agenda.helpers.agenda_check import DECISIONS_GO, KEPT, list_codes, show
 from tests.services.agenda.helpers.next_agenda import get_first_meeting
 from tests.services.agenda.helpers.pasted import EN, finish, ids, titles
 from tests.services.agenda.helpers.sub_items import list_rulings, read_headings
@@ -39,7 +39,7 @@ async def test_a_line_under_an_item_takes_its_ruling_and_confidentiality(world, 
     assert await list_rulings(world, meeting, "Overtime") == [Ruling.WITHDRAW]
     assert await list_rulings(world, meeting, "Roof") == []
     await world.do(keep_confidential, KeepConfidential, SECRETARY, item=heading, reason="Personal")
-    assert (await titles(world, meeting))[2:] == ["4. Roof", "3. Staff", shown]
+    assert (await titles(world, meeting))[2:] == ["3. Staff", shown, "4. Roof"]
     assert "Overtime" not in str(await look(world, meeting))
 
 
@@ -180,7 +180,9 @@ async def await_ratifications(world):
 
 
 def choose_for_decisions(check, line):
-    return {label: line for label, row in check.rows.items() if "can share" in str(row.get("hint"))}
+    """A confidential decision has a menu of its own."""
+    own = (label for label, row in check.rows.items() if "can share" in str(row.get("hint")))
+    return dict.fromkeys((DECISIONS_GO, *own), line)
 
 
 @pytest.mark.parametrize("is_late", [False, True])
@@ -202,19 +204,15 @@ async def test_ratifications_share_a_line_and_stay_there_when_it_is_pasted_again
     assert list((await ids(world, meeting)).items()) == list(numbers.items())
 
 
-async def test_a_standing_item_does_not_share_its_line(world):
-    meeting, _ = await await_ratifications(world)
-    check = await show(world, meeting, *RATIFYING)
-    assert list_codes(await check.answer(choose_for_decisions(check, "5. AOB"))) == ["line-chosen-twice"] * 3
-
-
-@pytest.mark.parametrize(("chosen", "hidden"), [([], 1), ([RATIFYING[2]], 3)])
-async def test_a_line_that_a_confidential_decision_shares_is_confidential_only_if_she_says_so(world, chosen, hidden):
+async def test_a_confidential_decision_can_share_an_open_line_but_no_open_one_a_confidential_line(world):
     meeting, ratifications = await await_ratifications(world)
     await world.do(keep_confidential, KeepConfidential, LEAD, item=ratifications[1], reason="Legal")
     check = await show(world, meeting, *RATIFYING)
-    await check.answer(choose_for_decisions(check, RATIFYING[2]), confidential=chosen)
+    closed = await check.answer(choose_for_decisions(check, RATIFYING[2]), confidential=[RATIFYING[2]])
+    assert list_codes(closed) == ["decisions-line-closed"]
+    check = await show(world, meeting, *RATIFYING)
+    await check.answer(choose_for_decisions(check, RATIFYING[2]))
     brief = await look(world, meeting, SECRETARY)
-    assert len(brief.part_two) == hidden
+    assert len(brief.part_two) == 1
     assert {brief.labels[item].cited for item in ratifications} == {"3.1", "3.2"}
-    assert ("since October" in str(await look(world, meeting))) is (hidden == 1)
+    assert "since October" in str(await look(world, meeting))

@@ -199,7 +199,7 @@ async def test_no_paper_is_mailed_or_named_outside_the_committee(world, item):
     paper = await upload(world, item)
     meeting = paper.split()[0]
     assert "Rota one" not in str(read_pages(await download(world, GP, meeting, Document.PACK, via="mail")))
-    with pytest.raises(ValueError, match="never emailed"):
+    with pytest.raises(ValueError, match="emailed only if"):
         await download(world, GP, paper, via="mail")
     outside = await download(world, GP, meeting, Document.PACK, readers=Readers.OUTSIDE)
     assert "ota" not in str(read_pages(outside))

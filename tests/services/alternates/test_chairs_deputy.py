@@ -16,7 +16,6 @@ from bot.services.alternates.chairs_deputy import (
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
 from bot.services.briefs.available_actions import read_routes
 from bot.services.checks.permissions import check_role
-from bot.services.decisions import spending_notices
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.opening_options import BodiesQuery
 from bot.services.decisions.proposals import Propose, propose
@@ -187,7 +186,7 @@ async def test_waiting_requests_pass_to_the_deputy_and_back(world):
     await fall_ill(world)
     await sweep(world.store)
     assert await told(world, "proposal-made") == await told(world, "agenda-asked") == sorted([LEAD, COLLEAGUE])
-    assert await list_owners(world, "proposal") == {LEAD, COLLEAGUE}
+    assert await list_owners(world, "proposal") == {COLLEAGUE}
     await come_back(world)
     await sweep(world.store)
     moved = {message["to"]: bool(message["data"].get("moved")) for message in await world.parcels("proposal-made")}
@@ -201,13 +200,6 @@ async def test_a_draft_with_a_part_two_goes_only_to_a_deputy_who_covers_that_mee
     await world.do(lambda tx, _: store_request(tx, tx.body(world.body), "Cluster", form), Query, SECRETARY)
     asked = await world.look(lambda tx: list_answerers(tx, tx.body(world.body), list_open_requests(tx, world.body)[0]))
     assert asked == ((LEAD, COLLEAGUE) if is_asked else (LEAD,))
-
-
-async def test_the_secretary_is_also_asked_what_was_spent_while_the_chair_is_away(world):
-    vote = await world.opened()
-    assert await world.look(lambda tx: spending_notices.list_asked(tx, tx.decision(vote))) == (LEAD,)
-    await fall_ill(world)
-    assert await world.look(lambda tx: spending_notices.list_asked(tx, tx.decision(vote))) == (LEAD, SECRETARY)
 
 
 async def test_the_members_are_asked_only_while_she_is_away_without_a_deputy(world):

@@ -1,15 +1,33 @@
 """A proxy for a time goes with each decision of that time: those that are open, and those that are opened."""
 
+from datetime import UTC, datetime
+
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.votes.proxies import GiveProxy, give_proxy
+from bot.services.participants.meeting_roles import load_meeting
+from bot.services.results.roll import take_roll
+from bot.services.votes.proxies import (
+    AnswerProxy,
+    CastForProxy,
+    GiveProxy,
+    RevokeProxy,
+    answer_proxy,
+    cast_for_proxy,
+    give_proxy,
+    revoke_proxy,
+)
 from bot.text import words
 from bot.views.messages import render
 from storage import tables as t
 from storage.facts import OfferState
 from tests.support.faults.slack_requests import rows
 from tests.support.services.alternates.naming import answer, end, lodge, meeting, name
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import called, put
+from tests.support.services.meetings.proxy_world import OTHERS, start
+from tests.support.services.reminded import jumps_to
+from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import (
     PEOPLE,
     refused,
@@ -79,42 +97,94 @@ async def test_the_request_for_a_meeting_never_has_the_instruction(world):
     assert "against" not in str(request["data"])
 
 
-async def read_messages(world, kind, given, seat):
-    messages = await rows(world.store, t.Outbox, "data", key=f"{kind}:{given.mandate}:{PEOPLE[seat]}")
-    return " ".join(render(kind, None, message["data"], (words("en"),)).text for message in messages)
+async def give_both(world, order, narrower):
+    """Give the GP a proxy until 31 December, and the AHP a narrower one. Return the narrower."""
+    given = {}
+    for holder in order:
+        given[holder] = await lodge(world, to=holder, **(narrower if holder == "ahp" else {}))
+        accepted(await answer(world, given[holder], holder))
+    return given["ahp"]
 
 
-@pytest.mark.parametrize("scope", ["meeting", "period"])
-async def test_everyone_is_told_when_a_shorter_proxy_ends_a_longer_one(world, scope):
-    first = await lodge(world)
-    await answer(world, first, "gp")
-    second = await lodge(world, to="ahp", scope=scope, meeting=await meeting(world), last="2026-12-20")
-    for kind, seat in (("cover-requested", "dental"), ("mandate-offer", "ahp")):
-        warning = await read_messages(world, kind, second, seat)
-        assert "in full" in warning
-        assert "31 Dec" in warning
-    await answer(world, second, "ahp")
-    for seat in ("dental", "gp"):
-        assert "The rest of this period is no longer covered" in await read_messages(
-            world, "mandate-ended", first, seat
-        )
+async def list_holders(world, decision):
+    proxies = await world.look(lambda tx: tx.proxies(decision))
+    return [proxy.holder for proxy in proxies if proxy.state is OfferState.ACCEPTED]
 
 
-@pytest.mark.parametrize("earlier", ["same period", "meeting", "apart", "unanswered", "another member"])
-async def test_there_is_no_warning_if_no_cover_is_lost(world, earlier):
-    changes = {
-        "same period": {},
-        "meeting": {"scope": "meeting", "meeting": await meeting(world)},
-        "apart": {"first": "2027-01-01", "last": "2027-01-31"},
-        "unanswered": {"last": "2027-01-31"},
-        "another member": {"by": "nursing", "last": "2027-01-31"},
-    }[earlier]
-    first = await lodge(world, **changes)
-    if earlier != "unanswered":
-        await answer(world, first, "gp")
-    second = await lodge(world, to="ahp")
-    offer = await read_messages(world, "mandate-offer", second, "ahp")
-    assert "proxy?" in offer
-    assert "in full" not in offer
-    await answer(world, second, "ahp")
-    assert "no longer covered" not in await read_messages(world, "mandate-ended", first, "dental")
+@pytest.mark.parametrize("order", [("gp", "ahp"), ("ahp", "gp")])
+async def test_a_meetings_proxy_applies_there_and_a_periods_carries_on(world, order):
+    inbox = Inbox(world, "mandate-answered", "mandate-ended")
+    held = await called(world)
+    await give_both(world, order, {"scope": "meeting", "meeting": held})
+    assert not await inbox.texts(PEOPLE["gp"])
+    assert "the one for the shorter time applies" in (await inbox.texts(PEOPLE["dental"]))[-1]
+    await start(world, held, 8)
+    roll = await world.look(lambda tx: take_roll(tx, load_meeting(tx, held, lock=False)))
+    assert [proxy.holder for proxy in roll.facts.proxies] == ["ahp"]
+    assert await list_holders(world, accepted(await put(world, held)).decision) == ["ahp"]
+
+    world.now = datetime(2026, 12, 14, 9, 0, tzinfo=UTC)
+    decision = await world.opened(amount="£6,000", date="2026-12-21", if_asked="different")
+    (proxy,) = await world.look(lambda tx: tx.proxies(decision))
+    accepted(await world.do(cast_for_proxy, CastForProxy, PEOPLE["gp"], proxy=proxy.id, choice=Choice.FOR))
+    await world.votes(decision, ("lead", *OTHERS[:7]))
+    closed = await world.close(decision, datetime(2026, 12, 21, 17, 0, tzinfo=UTC))
+    assert (closed.result, closed.votes_for) == ("carried", 9)
+
+
+async def test_a_periods_proxy_applies_at_a_meeting_again_once_the_meetings_has_ended(world):
+    held = await called(world)
+    await end(world, await give_both(world, ("gp", "ahp"), {"scope": "meeting", "meeting": held}))
+    await start(world, held, 8)
+    assert await list_holders(world, accepted(await put(world, held)).decision) == ["gp"]
+
+
+@pytest.mark.parametrize("order", [("gp", "ahp"), ("ahp", "gp")])
+async def test_an_open_vote_passes_to_a_shorter_period_and_back(world, order):
+    inbox = Inbox(world, "proxy-ballot")
+    await give_both(world, order, {"first": "2026-11-26", "last": "2026-11-27"})
+    decision = await world.opened()
+    for day, holder in ((25, "gp"), (26, "ahp"), (28, "gp")):
+        await jumps_to(world, datetime(2026, 11, day, 9, 0, tzinfo=UTC))
+        assert await list_holders(world, decision) == [holder]
+        assert [person for person, _ in await inbox.read_new()] == [PEOPLE[holder]]
+
+
+async def test_a_shorter_period_leaves_a_vote_that_was_already_cast(world):
+    await give_both(world, ("gp", "ahp"), {"first": "2026-11-26", "last": "2026-11-27"})
+    decision = await world.opened()
+    (proxy,) = await world.look(lambda tx: tx.proxies(decision))
+    accepted(await world.do(cast_for_proxy, CastForProxy, PEOPLE["gp"], proxy=proxy.id, choice=Choice.FOR))
+    await jumps_to(world, datetime(2026, 11, 26, 9, 0, tzinfo=UTC))
+    assert (await world.close(decision)).votes_for == 1
+
+
+async def test_a_periods_proxy_comes_back_if_one_for_a_vote_is_declined_but_not_if_it_is_cancelled_itself(world):
+    await answer(world, await lodge(world), "gp")
+    decision, member = await world.opened(), PEOPLE["dental"]
+    facts = {"decision": decision, "holder_person": PEOPLE["ahp"], "instruction": None}
+    given = await world.do(give_proxy, GiveProxy, member, **facts)
+    await world.do(answer_proxy, AnswerProxy, PEOPLE["ahp"], proxy=given.proxy, accept=False)
+    assert await list_holders(world, decision) == ["gp"]
+    proxy = (await world.look(lambda tx: tx.proxies(decision)))[-1]
+    accepted(await world.do(revoke_proxy, RevokeProxy, member, proxy=proxy.id))
+    assert await list_holders(world, decision) == []
+
+
+@pytest.mark.parametrize(
+    ("kind", "stored", "expected"),
+    [
+        ("mandate-ended", {"why": "replaced", "leaves_gap": True}, "The rest of this period is no longer covered"),
+        ("mandate-ended", {"why": "renewed", "leaves_gap": True}, "The rest of this period is no longer covered"),
+        ("mandate-offer", {"cuts_short_until": "2027-01-01T00:00:00+00:00"}, "proxy?"),
+        ("cover-requested", {"cuts_short_until": "2027-01-01T00:00:00+00:00"}, "You’re not covered until"),
+    ],
+)
+async def test_the_unsent_messages_of_0_8_0_about_a_proxy_that_was_cut_short_still_render(
+    world, kind, stored, expected
+):
+    await lodge(world)
+    (request,) = await rows(world.store, t.Outbox, "data", kind="mandate-offer")
+    text = render(kind, None, {**request["data"], **stored}, (words("en"),)).text
+    assert expected in text
+    assert "in full" not in text

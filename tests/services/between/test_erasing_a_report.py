@@ -16,7 +16,7 @@ async def test_the_parents_copy_is_named_and_its_own_officers_can_erase_it(two):
     await send(two, words="We visited Pant Glas.")
     await sweep(two.store)
     erased = await two.do(erase, Erase, LEAD, body=two.body, **ERASE)
-    (line,) = describe_remains(erased.remains, erased.zone, words())
+    _unsearched, line = describe_remains(erased.remains, erased.zone, words())
     assert "parent committee" in line
     assert (await two.do(erase, Erase, CHAIR, body=two.group, **ERASE)).remains.fixed == ()
     assert "Pant Glas" not in str(await two.look(lambda tx: tx.items(two.meeting)))

@@ -70,7 +70,7 @@ async def test_by_default_a_member_leaves_to_the_channel_only_what_it_says_in_fu
     assert await world.store.read(notices_of, NoticesQuery(act=world.act(GP, ""))) is Notices.OWED
     assert await read_result_way(world, decision, GP) is Way.LEFT_TO_CHANNEL
     assert await read_result_way(world, decision, GP, f"result-notice:{decision}:direct:{GP}") is Way.SENT
-    assert await read_result_way(world, confidential, GP) is Way.SENT
+    assert await read_result_way(world, confidential, GP) is Way.LEFT_TO_CHANNEL  # Their one message gives the rest.
     for person in (PEOPLE["lead"], SECRETARY):
         assert await read_result_way(world, decision, person) is Way.SENT
     assert await way(world, "vote-objected", decision=decision) is Way.SENT

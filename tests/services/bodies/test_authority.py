@@ -22,7 +22,7 @@ from bot.services.conflicts.declaring_and_ruling import (
     declare_conflict,
     rule_on_conflict,
 )
-from bot.services.decisions.confidentiality import Disclose, disclose
+from bot.services.decisions.confidentiality import Disclose, MarkDecision, disclose, mark_decision
 from bot.services.decisions.editing import ChangeVote, EditTitle, ExtendVote, change_vote, edit_title, extend_vote
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Sign, sign
@@ -65,6 +65,7 @@ MEMBERS = frozenset(PEOPLE.values())
 ALLOWED = {
     "open": {
         "withdrawal": {PEOPLE["lead"]},
+        "marking": {PEOPLE["lead"], SECRETARY},
         "disclosure": {PEOPLE["lead"]},
         "title": {PEOPLE["lead"], SECRETARY},
         "vote-stand-in": {PEOPLE["lead"]},
@@ -81,13 +82,14 @@ ALLOWED = {
         "proxy-revocation": {PEOPLE["ahp"]},
     },
     "closed": {
+        "marking": {PEOPLE["lead"], SECRETARY},
         "disclosure": {PEOPLE["lead"]},
         "title": {PEOPLE["lead"], SECRETARY},
         "signature": {SIGNATORY},
         "ratification": {PEOPLE["lead"], SECRETARY},
         "agenda-after-vote": {*MEMBERS, *ATTENDING.values(), SECRETARY},
     },
-    "withdrawn": {},
+    "withdrawn": {"marking": {PEOPLE["lead"], SECRETARY}, "disclosure": {PEOPLE["lead"]}},
 }
 
 
@@ -109,6 +111,7 @@ async def matter(world, state):
         await world.do(withdraw_decision, WithdrawDecision, PEOPLE["lead"], decision=decision, reason="Not needed")
     return {
         "withdrawal": (withdraw_decision, WithdrawDecision, {"decision": decision, "reason": "Not needed"}),
+        "marking": (mark_decision, MarkDecision, {"decision": decision, "reason": "Staffing"}),
         "disclosure": (disclose, Disclose, {"decision": decision}),
         "title": (edit_title, EditTitle, {"decision": decision, "title": "Wound clinics"}),
         "vote-paper": (change_vote, ChangeVote, {"decision": decision, "note": "See the quote."}),

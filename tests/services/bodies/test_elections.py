@@ -21,6 +21,7 @@ from bot.services.console.changing_motions import RemoveMotion, remove_motion
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
+from bot.services.duties.lists import DutiesQuery, duties_to_say
 from bot.services.duties.marking_done import SayDutyDone, say_duty_done
 from bot.services.duties.tasks import to_do
 from bot.services.meetings.closing_votes import RecordCastingVote, record_casting_vote
@@ -399,6 +400,7 @@ async def test_the_check_can_be_marked_as_done(world):
     await make_board(world, "company")
     await elect_as_earlier_releases_did(world)
     (task,) = await list_tasks(world, "check-members")
+    assert task.key in [line.owed.key for line in await world.ask(duties_to_say, DutiesQuery, SECRETARY)]
     accepted(await world.do(say_duty_done, SayDutyDone, SECRETARY, body=world.body, duty=task.key))
     assert await list_tasks(world, "check-members") == []
 

@@ -40,4 +40,5 @@ async def test_a_chair_who_is_replaced_on_a_later_day_gets_no_sentence_with_a_mi
     await elect(world, CAT, outgoing="leaves", since=day(world, 7))
     await sweep(world, days=7)
     (told,) = await world.parcels("appointment-over")
-    assert appointment_over(None, told["data"], words()).text.endswith("up to your last day still count.")
+    ending = "up to your last day still count. A result that depends on a later one may be disputed."
+    assert appointment_over(None, told["data"], words()).text.endswith(ending)

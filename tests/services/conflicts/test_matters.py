@@ -365,7 +365,7 @@ async def test_a_lead_who_is_ruled_out_cannot_withdraw_once_others_have_voted_bu
     refused(await withdraw_as(world, decision, SECRETARY), "not-the-opener")
     await rule(world, await declare(world, decision, LEAD), by=SECRETARY)
     refused(await withdraw_as(world, decision, LEAD), "ruled-out-of-withdrawing")
-    refused(await withdraw_as(world, decision, DENTAL), "not-the-opener")
+    refused(await withdraw_as(world, decision, DENTAL), "not-acting-for-chair")
     assert isinstance(await withdraw_as(world, decision, SECRETARY), Withdrawn)
 
 

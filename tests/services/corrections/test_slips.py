@@ -134,7 +134,7 @@ async def test_a_free_proxys_holder_is_asked_at_once_only_for_a_vote_in_slack(wo
     way = {"consensus": "vote" if is_in_slack else "agreed"}
     motion = accepted(await put(world, meeting, SECRETARY, item, **way)).decision
     messages = await world.look(lambda tx: tx.lock_messages(decision=motion))
-    assert [row.is_held for row in messages if row.kind == "proxy-ballot"] == [not is_in_slack]
+    assert [row.is_held for row in messages if row.kind == "proxy-ballot"] == ([False] if is_in_slack else [])
     assert is_in_slack or (await draft(world, meeting, never_put(motion))).is_saved
 
 

@@ -130,7 +130,8 @@ async def test_a_move_changes_neither_a_meetings_log_nor_its_minutes(world):
     assert (await move(world, motion.decision, coming)).name == "2027/28"
     assert (money_lines(await look(world, meeting, LEAD), words()), await text(world, held)) == (log, sent)
     await approve(world, held)
-    assert "2026/27: £19,100 left" in await text(world, held)
+    assert "2026/27: £19,100 left." in log
+    assert "(from 2026/27)" in await text(world, held)
 
 
 async def test_an_outsider_sees_the_same_wherever_confidential_spending_is(world):

@@ -133,8 +133,8 @@ async def test_the_chair_is_asked_when_a_correction_takes_away_a_ratification(wo
     assert await get_spent(world) == 1500
 
 
-@pytest.mark.parametrize(("is_late", "left"), [(False, "£19,000"), (True, "£14,000")])
-async def test_the_minutes_say_when_their_balance_is_older_than_the_amount_committed(world, is_late, left):
+@pytest.mark.parametrize("is_late", [False, True])
+async def test_the_minutes_give_the_amount_committed_even_if_it_was_recorded_after_the_meeting(world, is_late):
     await enters(world)
     decision = await carry_signed(world, 6000)
     meeting = await refuse_ratification(world, decision)
@@ -148,8 +148,6 @@ async def test_the_minutes_say_when_their_balance_is_older_than_the_amount_commi
     text = str(minutes(await look(world, meeting), words()))
 
     assert "Already committed: £1,000." in text
-    assert f"{left} left" in text
-    assert ("was recorded after the meeting, so the balances do not reflect it" in text) is is_late
 
 
 async def test_the_chair_is_asked_again_when_a_refusal_comes_back_after_spending_could_resume(world):

@@ -35,13 +35,13 @@ SAMPLE = {name: f"Sample {name}" for name in (*TEXT_FIELDS, "project")}
 OTHER_FIELDS = {
     OpenDecision: """
         withdraws withdrawal_reason hours
-        files uploads papers_from dropped is_reason_preset copied_from
+        files uploads papers_from dropped is_reason_preset copied_from kept_from
         act body decision_class channel amount date time which zone budget project money under agreed after proposal
         elsewhere title_there text_there matter same_matter can_ask confirmed rescinds replaces
     """,
     Draft: """
         decision_class channel amount_pence closes_at entered zone budget project opened_by holders matter rescinds
-        replaced_pence cost_confirmed_by named_pence lacks_cost was_asked
+        replaced_pence cost_confirmed_by named_pence lacks_cost was_asked kept_from
     """,
     Decision: """
         agreed correction hold rescinds uploads
@@ -52,8 +52,8 @@ OTHER_FIELDS = {
         reminded_at corrected_as extended_at votes_from asked_at veto_until unopposed_at edition translated matter
         casting_until downtime_seconds
         replaced_pence reported_pence named_pence cost_confirmed_by lacks_cost was_asked had_slip is_removed
-        has_changed_papers is_out_of_order stand_in stand_in_seat departures new_officers
-        title_history chair_extended_by chair_extended_at
+        has_changed_papers is_out_of_order stand_in stand_in_seat departures later_departures new_officers
+        title_history chair_extended_by chair_extended_at kept_from
     """,
 }
 
@@ -159,5 +159,6 @@ def test_a_deferred_agenda_item_keeps_every_field_that_its_proposer_wrote(monkey
         left_off_by translated standing renamed_at proposed_title progress motion_text motion_cost papers_withdrawn
         first_settled_at deferred_until label on_summons heading motion_covers inherits_confidentiality
         has_current_numbering can_be_unnumbered letter authority_seat authority_person authority_recorded_by task
+        kept_from line_titles takes_decisions
     """
     assert {name for name in field_names(AgendaItem) if passed.get(name) != name} == set(not_copied.split())

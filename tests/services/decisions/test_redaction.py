@@ -77,11 +77,12 @@ def paths_to_matters(cls, path=""):
 
 
 def test_every_part_of_a_meeting_that_can_hold_a_confidential_matter_is_redacted():
-    redacted = {"items", "sitting", "actions", "minuted.earlier", "budgets.used"}
+    redacted = {"items", "sitting", "actions", "minuted.earlier", "minuted.stopped", "budgets.used"}
     redacted |= {"budgets.left_out", "reader_budgets.used", "reader_budgets.left_out"}
     redacted |= {"around.views", "around.partners_away.positions", "around.hanging", "around.marks"}
     without_text = {"around.invitations", "own_entries", "around.absent.mandates", "around.own_cover.mandates"}
     without_text |= {"own_proxy.mandate", "contractor_matches"}
+    without_text |= {"around.absent.voter.proxy", "around.own_cover.voter.proxy"}  # These are free, so have no choice.
     never_confidential = {"budgets.unbudgeted", "reader_budgets.unbudgeted"}  # These are loaded for `EVERYONE`.
     # Only their own read models fill these in, and redact them. See `tests/services/corrections` and the write-ups.
     # A file of minutes is given whole or withheld. See `tests/services/minutes`.

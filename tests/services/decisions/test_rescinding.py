@@ -44,7 +44,7 @@ from tests.support.services.meeting_world import LEAD, add, close, gathered, loo
 from tests.support.services.meetings.following import ratifies, signs
 from tests.support.services.shown import list_log_lines
 from tests.support.services.votes.urgent import URGENT
-from tests.support.services.world import CHANNEL, PEOPLE, SEATS, SIGNATORY, refused
+from tests.support.services.world import CHANNEL, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
 from tests.support.services.write_up_world import audit, enter_motion, get_result, start_write_up
 
 TYPED = {**RESCIND, "decision_class": "ordinary", "can_ask": True}
@@ -79,7 +79,7 @@ async def test_signed_spending_is_rescinded_without_a_signature_and_the_signator
 
     assert (await world.brief(motion)).outcome.waiting_for == {Waiting.RATIFICATION}
     assert [message["decision"] for message in await world.parcels("signature-request")] == [original]
-    assert await list_told(world) == [(LEAD, original), (SIGNATORY, original)]
+    assert await list_told(world) == [(to, original) for to in (CHANNEL, *PEOPLE.values(), SIGNATORY, SECRETARY)]
     notice = RENDER["signed-disputed"](await world.brief(original, reader=SIGNATORY), {}, EN).text
     assert notice.startswith("Stop: decision rescinded")
     for screen in await list_screens(world, original):
@@ -110,7 +110,7 @@ async def test_signed_spending_leaves_the_budget_once_the_chair_says_how_much_wa
     assert await get_spent(world) == spent
 
 
-async def test_a_rescission_shows_no_cost_and_never_lets_anything_start(world):
+async def test_a_rescission_has_no_cost_of_its_own_and_never_lets_anything_start(world):
     motion = await move(world, await carry(world, 6000), title="Stop the clinic", text="That it ends.")
     brief = await world.brief(motion, reader=PEOPLE["gp"])
     assert "If carried, this rescinds cluster-2026-1" in card(brief, EN).text
@@ -120,7 +120,8 @@ async def test_a_rescission_shows_no_cost_and_never_lets_anything_start(world):
     )
     await finish(world, motion)
     screens = await list_screens(world, motion)
-    assert "cluster-2026-1 is rescinded, subject to ratification" in screens[1]
+    assert "Do not spend the £6,000. The meeting on" in screens[1]
+    screens = [screen.replace("Do not spend the £6,000.", "") for screen in screens]
     assert not any(wrong in screen for screen in screens for wrong in ("can start", "£", "decision.rescind"))
 
 
@@ -211,7 +212,7 @@ async def test_spending_stays_stopped_if_the_rescission_is_not_ratified_until_a_
     motion = await rescind(world, original)
     await refuse_ratification(world, motion)
     assert await get_status(world, original) == "rescinded"
-    assert "Do not act or spend on cluster-2026-1 without a new decision." in (await list_screens(world, motion))[1]
+    assert "“Wound clinic at the hub” stays stopped." in (await list_screens(world, motion))[1]
     renewed = await carry(world, 6000, after=original)
     assert await get_result(world, renewed) == ("carried", "ratification", "signature")
 

@@ -2,7 +2,6 @@
 
 import re
 from datetime import UTC, date, datetime, timedelta
-from functools import partial
 
 import pytest
 
@@ -366,7 +365,7 @@ async def test_the_log_and_the_summary_say_that_the_signatory_declined(world):
 
     async def list_screens():
         brief, log = await look(world, meeting), await ask_register(world, financial_log)
-        views = (money_lines, partial(build_spending_table, brief.items), in_short)
+        views = (money_lines, build_spending_table, in_short)
         return [*(str(view(brief, words())) for view in views), str(render_log(log, words()))]
 
     assert ["declined" in screen.lower() for screen in await list_screens()] == [True] * 4
@@ -572,9 +571,7 @@ async def test_the_minutes_say_that_a_noted_chairs_action_was_replaced(world):
     await world.opened(**{**URGENT, **wording}, same_matter={vote: "replaces"})
     await finish(world, vote)
     brief = await look(world, await begin_meeting(world))
-    assert f"Replaced by {(await world.brief(vote)).decision.ref}" in str(
-        build_spending_table(brief.items, brief, words())
-    )
+    assert f"Replaced by {(await world.brief(vote)).decision.ref}" in str(build_spending_table(brief, words()))
 
 
 async def test_the_budget_page_marks_what_is_not_yet_signed(world):

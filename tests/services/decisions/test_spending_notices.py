@@ -118,19 +118,16 @@ async def test_a_reason_that_sends_no_notice_of_its_own_still_stops_everyone(wor
     assert await phones.count_new("Spending can resume") == Counter(EVERYONE)
 
 
-async def test_a_rescission_stops_those_who_spend_and_its_result_tells_the_others(world):
+async def test_a_rescission_stops_everyone_once(world):
     facts = {"body": world.body, "title": "Clinic", "text": "That we fund it.", "amount": "£4,000"}
     proposal = accepted(await world.do(propose, Propose, GP, **facts)).proposal
     decision = await carry(world, 4000, proposal=proposal)
     await signs(world, decision)
     phones = await watch(world)
     await rescind(world, decision)
-    new = await phones.read_new()
-    stopped = Counter(to for to, text in new if text.startswith("Stop: decision rescinded"))
-    assert stopped == Counter([GP, LEAD, SIGNATORY])
-    assert {to for to, text in new if "cluster-2026-1 is rescinded" in text} >= EVERYONE - {SIGNATORY}
-    (post,) = await phones.read_channel()
-    assert "cluster-2026-1 is rescinded" in post
+    assert await phones.count_new("Stop: decision rescinded") == Counter(EVERYONE)
+    result, stop = await phones.read_channel()
+    assert ("Do not spend the £4,000." in result, "Stop: decision rescinded" in stop) == (True, True)
     assert await phones.list_allowing(decision) == []
 
 
@@ -179,12 +176,12 @@ async def test_a_refusal_to_ratify_is_the_only_notice(world):
     assert await phones.list_allowing(decision) == []
 
 
-async def test_a_withdrawn_chairs_action_stops_everyone_else_once(world):
+async def test_a_withdrawn_chairs_action_stops_everyone_once(world):
     action = await world.opened(**{**URGENT, "amount": "900"})
     await signs(world, action)
     phones = await watch(world)
     accepted(await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=action, reason="Wrong supplier"))
-    assert await phones.count_new("Stop") == Counter(EVERYONE - {LEAD})
+    assert await phones.count_new("Stop") == Counter(EVERYONE)
     assert sum("Stop" in post for post in await phones.read_channel()) == 1
     assert await phones.list_allowing(action) == []
 

@@ -155,11 +155,12 @@ async def test_the_deputy_of_a_chair_who_is_away_is_warned_and_can_remind(world)
     await name_deputy(world, COLLEAGUE, first="2026-11-24", last="2026-12-31")
     decision, inbox = await start(world, SEATS[1:5]), Inbox(world, "quorum-warning")
     await goes_to(world, LAST_CALL)
-    assert await list_warned(world) == [CHANNEL, LEAD, COLLEAGUE]
+    assert await list_warned(world) == [CHANNEL, COLLEAGUE]
     assert "vote.remind" in await inbox.actions(COLLEAGUE)
     assert LAST in (await world.do(remind_now, RemindNow, COLLEAGUE, decision=decision)).people
     await goes_to(world, world.now)
-    assert await inbox.actions(LEAD) == ["vote.remind", "decision.extend", "decision.needed"]
+    assert await inbox.actions(COLLEAGUE) == ["vote.remind", "decision.extend", "decision.needed"]
+    assert await inbox.messages(LEAD) == []
 
 
 async def test_the_warning_passes_on_when_the_chair_is_ruled_out(world):

@@ -8,8 +8,9 @@ from importlib import import_module
 from types import CodeType
 
 from bot.services import duties
-from bot.services.duties import tasks
+from bot.services.duties import passing_on, tasks
 from bot.services.duties.duty import Duty, DutyFields
+from tests.support.services.duties.names import SETTLED_BY
 from tests.support.type_graph import field_names
 
 
@@ -58,7 +59,8 @@ def test_every_function_that_yields_duties_is_reached_from_the_list_of_sources()
     builders = set(duty_builders())
     assert builders >= set(tasks._SOURCES)
     unused = sorted(
-        f"{function.__module__}.{function.__name__}" for function in builders - reachable_from(tasks._SOURCES)
+        f"{function.__module__}.{function.__name__}"
+        for function in builders - reachable_from((*tasks._SOURCES, tasks.pass_on))
     )
     assert not unused, f"Add to _SOURCES in {tasks.__name__}, or call from a source: {unused}"
 
@@ -71,3 +73,17 @@ def test_no_duty_that_a_person_marks_as_done_comes_from_a_skipped_source():
 def test_every_field_of_a_duty_can_be_set_with_its_own_type():
     expected = {name: Duty.__annotations__[name] for name in field_names(Duty) - {"on", "owners", "act"}}
     assert DutyFields.__annotations__ == expected
+
+
+def test_every_task_passes_on_from_an_absent_chair_or_is_her_own():
+    """A task that `passing_on` doesn't know stays with her, and no one is told."""
+    own = {
+        *("membership-confirmation", "declarations-refresh", "first-declaration", "declarations", "presence"),
+        *("agenda-items", "items-asked", "apologies-cover", "confirm-alternate", "alternate", "agree-deputy"),
+        *("vote", "consent", "vote-proxy", "signature", "own-meeting"),
+        *("answer-nomination", "answer-proxy", "answer-mandate", "answer-mandate-proxy"),
+        *("activate-new", "go-on-setting-up", "go-on-changing"),
+    }
+    names = passing_on._EITHER | passing_on._AGREEMENTS | passing_on._PERSONAL
+    acts = {*passing_on._AT_MEETINGS, *passing_on._FOR_OFFICERS, *passing_on._FOR_ANYONE_ACTING, "call-meeting"}
+    assert {name for name, ways in SETTLED_BY.items() if name not in names and not acts.issuperset(ways)} == own

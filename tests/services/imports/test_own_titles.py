@@ -361,3 +361,23 @@ def test_in_any_model_a_person_is_found_by_one_whole_name_in_the_row(row, holder
     terms = read_terms(terms_data("cluster"), FILLS["cluster"])
     roster = read_roster(f"Role\tName\n{row}\ndental\tLyn Page", terms, PEOPLE, is_preview=True)
     assert (NAMES.get(roster.seats.get("lead")), bool(roster.doubts)) == (holder, holder is None)
+
+
+async def test_an_organisation_within_a_row_is_used_and_a_title_can_be_typed(group):
+    homes = dict(zip(lists.NAMES, (ICB, ICB, CITY, CITY), strict=False))
+    chair, *members = homes
+    text = "\n".join(f"{name} (AB) {home}{' (Chair)' * (name == chair)}" for name, home in homes.items())
+    await group.begin("pmg")
+    alternates = "\nRuth Adler, Chief Executive, Solent City Council (alternate Chair)"
+    text += f"{alternates}\nPriya Nair, Place Director, {ICB} (alternate Chair)"
+    await group.accept(text, {"organisations": [ICB, CITY]})
+    assert [group.describe()[name] for name in members] == [(homes[name], homes[name]) for name in members]
+
+    await group.begin("pmg")
+    roster = await group.paste(text, organisations=[ICB, CITY])
+    at = {name: at for at, name in roster.retitlable.items()}
+    typed = {f"title.{at[members[0]]}": "Director of Finance"}
+    assert isinstance(await group.take(**group.said, **typed), DraftSaved)
+    draft, terms = await group.load()
+    seats = {NAMES[who]: seat for seat, who in draft.seats.items()}
+    assert terms.seat(seats[members[0]]).title == "Director of Finance"

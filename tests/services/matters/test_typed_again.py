@@ -354,8 +354,10 @@ async def test_a_chair_is_asked_about_a_confidential_matter_by_its_reference(wor
     first = await open_with_ruling(world, "lead", confidential="It names a supplier")
     facts = (await world.open(**FREEZER, **URGENT, can_ask=True)).errors[f"same.{first}"].facts
     assert (facts["title"], facts["ref"]) == ("A confidential matter", "cluster-2026-1")
-    taken = await answer_in_form(world, first, "different", **FREEZER, **URGENT)
-    assert "Dental" not in await read_message(world, "urgent-decided", taken.decision, PEOPLE["gp"])
+    assert isinstance(await answer_in_form(world, first, "different", **FREEZER, **URGENT), ActionHeld)
+    await answer_as(world, SECRETARY, same=False)
+    (taken,) = [row for row in await world.look(lambda tx: tx.decisions(world.body)) if row.id != first]
+    assert "Dental" not in await read_message(world, "urgent-decided", taken.id, PEOPLE["gp"])
 
 
 @pytest.mark.parametrize("answer", ["same", "different"])

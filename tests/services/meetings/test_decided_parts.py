@@ -60,9 +60,12 @@ async def test_the_closing_form_lists_a_deferred_part_and_no_heading(world):
     await start(world, meeting, 9)
     accepted(await world.do(finish_item, FinishItem, SECRETARY, item=first, outcome=ItemState.DEFERRED))
     console = await read_screen(world, meeting)
-    listed = str(closing(console.meeting, words(), (), console.moving)["blocks"][-1])
+    blocks = closing(console.meeting, words(), (), console.moving)["blocks"]
+    (asked,) = (block for block in blocks if block.get("block_id") == "taken")
+    assert [title for title in ("Funding bids", *PARTS) if title in str(blocks[-1])] == PARTS[:1]
+    assert (PARTS[1] in asked["label"]["text"], asked["element"]["initial_option"]["value"]) == (True, "later")
     await end(world, meeting)
-    assert [title for title in ("Funding bids", *PARTS) if title in listed] == await list_next(world) == PARTS
+    assert await list_next(world) == PARTS
 
 
 async def test_parts_come_back_if_the_motion_was_never_put(world):

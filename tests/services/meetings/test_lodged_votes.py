@@ -305,8 +305,8 @@ async def test_the_member_is_told_that_her_votes_still_count(world):
 
 async def test_no_one_is_told_of_a_replacement_if_the_holder_is_the_same(world):
     inbox = Inbox(world, "mandate-offer", "mandate-ended")
-    meeting, first, _ = await plan(world)
-    await instruct(world, meeting, {first: "against"})
+    meeting, *_ = await plan(world)
+    await books_leave(world, meeting)
     await inbox.deliver()
     await books_leave(world, meeting)
     assert await inbox.texts(DENTIST) == []

@@ -6,9 +6,9 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
+from bot.services.decisions.reminders import list_asked_proxies
 from bot.services.meetings.quorum import out_of_reach_now
 from bot.services.results.rules_input import load_facts
-from bot.services.results.voters import unused_proxies
 from bot.services.votes.proxies import CastForProxy, cast_for_proxy
 from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
 from bot.text import words
@@ -32,7 +32,8 @@ async def is_offered(world, decision):
     brief = await world.brief(decision, PEOPLE[HOLDER])
     message = render("proxy-ballot", brief, request["data"], (words(),))
     has_buttons = "proxyvote.for" in json.dumps(message.blocks)
-    assert bool(await world.look(lambda tx: unused_proxies(load_facts(tx, tx.decision(decision))))) is has_buttons
+    facts = await world.look(lambda tx: load_facts(tx, tx.decision(decision)))
+    assert bool(list_asked_proxies(brief.terms, facts, world.now)) is has_buttons
     assert bool(brief.reader.proxies_to_cast) is has_buttons
     assert not (await world.brief(decision, LEAD)).reader.proxies_to_cast
     return has_buttons

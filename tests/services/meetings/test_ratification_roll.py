@@ -26,7 +26,7 @@ from bot.services.meetings.running import (
 )
 from bot.services.participants.meeting_facts import MeetingQuery
 from bot.services.participants.meeting_roles import load_meeting
-from bot.services.results.ratification_meetings import list_free_recorders
+from bot.services.results.ratification_meetings import list_prompted
 from bot.services.results.ratification_votes import judged_there, on_record
 from bot.services.results.roll import apply_later_rulings, cast_free_proxies, take_roll
 from bot.text import plainly
@@ -235,7 +235,7 @@ async def rule_lead_out_of_ratification(world):
 
 
 async def list_asked(world, decision):
-    return await world.look(lambda tx: list_free_recorders(tx, vote := tx.decision(decision), tx.terms_on(vote)))
+    return await world.look(lambda tx: list_prompted(tx, tx.decision(decision), tx.meetings(world.body)[0]))
 
 
 @pytest.mark.parametrize("by", [PEOPLE["gp"], SECRETARY])

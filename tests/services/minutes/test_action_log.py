@@ -136,14 +136,14 @@ async def test_an_owner_can_undo_their_own_slip_and_nothing_more(world):
     await world.do(finish_action, FinishAction, NURSE, action=held.action)
     refused(await world.do(reopen_action_and_store, ReopenAction, DENTIST, action=held.action), "not-action-keeper")
     await world.do(reopen_action_and_store, ReopenAction, NURSE, action=held.action)
-    assert "Book the hall" in await list_tasks(world)
+    assert "Book the hall (Flu clinics)" in await list_tasks(world)
 
     following = await begin_next_meeting(world)
     refused(await tick(world, following, held.action, by=NURSE), "not-running-it")
     await tick(world, following, held.action)
     refused(await world.do(reopen_action_and_store, ReopenAction, NURSE, action=held.action), "not-action-keeper")
     await world.do(reopen_action_and_store, ReopenAction, SECRETARY, action=held.action)
-    assert "Book the hall" in await list_tasks(world)
+    assert "Book the hall (Flu clinics)" in await list_tasks(world)
 
 
 async def test_a_sent_draft_follows_a_correction_and_lists_it(world):
@@ -222,7 +222,7 @@ async def test_a_ticked_action_is_minuted_as_closed_at_that_meeting_even_if_it_i
     assert not (await tick(world, following, held.action)).is_draft_corrected
     later = await close(world, following)
     assert (await text(world, later, LEAD)).count("Closed at this meeting") == 1
-    assert list(await list_tasks(world)) == ["Ring the solicitor"]
+    assert list(await list_tasks(world)) == ["Ring the solicitor (Contract dispute)"]
 
     await send(world, later)
     world.now += timedelta(days=2)
@@ -230,7 +230,7 @@ async def test_a_ticked_action_is_minuted_as_closed_at_that_meeting_even_if_it_i
     assert (await text(world, later, LEAD)).count("Closed at this meeting") == 2
     await tick(world, following, reopened=(held.action,))
     assert (await text(world, later, LEAD)).count("Closed at this meeting") == 1
-    assert list(await list_tasks(world)) == ["Book the hall"]
+    assert list(await list_tasks(world)) == ["Book the hall (Flu clinics)"]
     assert "Closed at" not in await text(world, held, LEAD)
     assert await world.look(lambda tx: tx.corrections(held.meeting)) == ()
 
@@ -303,3 +303,12 @@ async def test_minutes_with_200_long_actions_have_them_all_and_still_open_in_sla
     minutes = await text(world, await close(world, meeting), SECRETARY)
     assert minutes.count("ŵ" * 491) == 400  # Each is under its item, and in the table.
     assert len(minutes_views.minutes(await look(world, meeting, SECRETARY), words())["blocks"]) <= BLOCKS_IN_MODAL
+
+
+async def test_an_action_names_its_item_in_its_message_its_task_and_the_log(world):
+    held = await hold_meeting(world, confidential=False)
+    await add(world, held.meeting, "Get three quotes", owner=DENTIST, item=held.open_item)
+    assert "Get three quotes (Flu clinics)" in (await read_message(world, held.meeting, DENTIST)).text
+    assert "Book the hall (Flu clinics)" in await list_tasks(world)
+    log = await read_log(world, DENTIST)
+    assert {line.action.words: line.item.title for line in log.lines}["Get three quotes"] == "Flu clinics"

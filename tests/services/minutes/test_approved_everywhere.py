@@ -32,9 +32,8 @@ from tests.support.services.minutes.copying import copies, copying
 from tests.support.services.minutes.smtp_server import open_post_box
 from tests.support.services.world import SEATS, SECRETARY, World, terms_data
 
-APPROVED_BALANCE = "£106,250 left"
-"""£180,000, less £6,000 agreed between meetings and £67,750 agreed at the meeting."""
 LATER_BALANCE = "£112,250"
+"""£180,000, less £67,750 agreed at the meeting. The £6,000 agreed between meetings is later refused."""
 LATE = words("en").say("due-late")
 RECIPIENTS = (("Director of Finance", "finance@council.example"), ("Auditor", "audit@council.example"))
 
@@ -158,6 +157,6 @@ async def test_a_refused_ratification_and_a_late_action_change_no_copy_of_approv
     assert emailed.data == after["email"]
     texts = {name: after[name].decode() for name in ("download", "pack", "meetings/2026-12-03.html")}
     for name, text in {**texts, "email": said_in(emailed.document)}.items():
-        assert APPROVED_BALANCE in text, name
+        assert "£67,750" in text, name
         assert "Book the hall" in text, name
-        assert [phrase for phrase in (LATER_BALANCE, LATE) if phrase in text] == [], name
+        assert [phrase for phrase in (LATER_BALANCE, LATE, "Already committed") if phrase in text] == [], name

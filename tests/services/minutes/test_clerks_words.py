@@ -6,6 +6,7 @@ from bot.documents.model.kept import said_in
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.minutes.actions import AddAction, add_action
 from bot.text import words
+from bot.views.meetings.closing import money_lines
 from bot.views.papers.minutes import minutes
 from storage.facts import EVERYONE, ItemState
 from tests.support.services.bodies import boards
@@ -67,7 +68,8 @@ async def test_an_overspent_budget_is_over_budget_by_that_sum(world):
     budget, _ = await enter_years(world, 2026, 2027)
     meeting = await gathered(world)
     accepted(await put(world, meeting, decision_class="financial", consensus="agreed", amount="23000", budget=budget))
-    english, welsh = await close_and_read(world, meeting)
+    brief = await look(world, meeting, SECRETARY)
+    english, welsh = (" ".join(money_lines(brief, words(language))) for language in ("en", "cy"))
     assert ": over budget by £3,000." in english
     assert ": £3,000 dros y gyllideb." in welsh
     assert "minus" not in english

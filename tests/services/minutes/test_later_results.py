@@ -87,7 +87,7 @@ async def test_messages_follow_a_refusal_and_then_a_signature(world, is_approved
     await check_messages(world, meeting, "Signature declined: Flu clinics, £6,000", "Signature declined")
     await answer_request(world, decision, signed=True)
     await check_messages(world, meeting, "Carried: Flu clinics, £6,000", FINAL)
-    assert ("Carried, not yet final" in await read_minutes(world, meeting)) is is_approved
+    assert ("Carried, subject to signature" in await read_minutes(world, meeting)) is is_approved
 
 
 @pytest.mark.parametrize(("is_vetoed", "result"), [(True, "Vetoed"), (False, "Carried")])

@@ -9,7 +9,7 @@ from storage.facts import ItemKind, ItemState, MinutesState
 from tests.support.services.meeting_world import LEAD, attended, begun, gathered, look
 from tests.support.services.meetings.meeting_run import begun_again
 from tests.support.services.shown import list_open_actions
-from tests.support.services.world import MEETING, PEOPLE, SECRETARY, refused
+from tests.support.services.world import ATTENDING, MEETING, PEOPLE, SECRETARY, refused
 
 
 async def test_minutes_are_sent_corrected_and_approved_at_the_next_meeting(either):
@@ -17,7 +17,7 @@ async def test_minutes_are_sent_corrected_and_approved_at_the_next_meeting(eithe
     refused(await either.do(send_minutes, SendMinutes, LEAD, meeting=meeting), "minutes-not-due")
     await either.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
     assert (await either.do(send_minutes, SendMinutes, SECRETARY, meeting=meeting)).people == 12
-    assert len(await either.parcels("minutes-draft")) == 12
+    assert len(await either.parcels("minutes-draft")) == len(PEOPLE) + len(ATTENDING)
     await either.do(correct, Correct, PEOPLE["gp"], meeting=meeting, words="I was there from the start.")
     assert [p["to"] for p in await either.parcels("minutes-correction")] == [SECRETARY]
     refused(await either.do(approve_minutes, ApproveMinutes, LEAD, meeting=meeting), "minutes-next-meeting")

@@ -13,7 +13,7 @@ from bot.services.checks.visibility import Readers
 from bot.text import words
 from bot.views.minutes.minutes import minutes_blocks, over
 from bot.views.papers.downloads import drawn, file_name
-from tests.services.minutes.random_meeting import BUDGET, SECRET, Player, succeed
+from tests.services.minutes.random_meeting import SECRET, Player, succeed
 from tests.support.services.meeting_world import LEAD, look
 from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY
 from tests.support.views.papers.reading import lines
@@ -33,7 +33,7 @@ REGISTERED = {"lost": "Not carried", "refused": "Not ratified"}
 LOGGED = {
     "noted": "Chair’s action",
     "ratified": "Ratified",
-    "unanswered": "Carried, not yet final",
+    "unanswered": "Carried, subject to confirmation, signature and ratification",
     "carried": "Carried",
     **REGISTERED,
 }
@@ -224,10 +224,7 @@ async def check_money(documents, minutes):
         part = minutes[part_two:] if motion.is_secret else minutes[:part_two]
         _, _, amount, result = find(part, f"{await documents.ref(motion)} | ").split(" | ")
         assert (amount, result.startswith(LOGGED[motion.result])) == (f"£{motion.pounds:,}", True)
-    public = sum(motion.pounds for motion in committed if not motion.is_secret)
-    assert f"£{BUDGET - public:,}" in next(line for line in minutes[:part_two] if "Main fund" in line)
-    if (total := sum(motion.pounds for motion in committed)) > public:
-        assert f"£{BUDGET - total:,}" in next(line for line in minutes[part_two:] if "Main fund" in line)
+    assert not any("Main fund" in line for line in minutes), "Minutes give no balances, which would go out of date."
 
 
 async def check_parts(documents, whole):

@@ -123,9 +123,9 @@ def test_a_ratification_claims_no_vote_and_says_if_a_signature_is_awaited(is_sig
     text = read(life, Document.MINUTES, meeting)
     status = "Ratified" if is_signed else "Ratified, awaiting signature"
     assert f"{status}: {MATTER}, £12,500" in read(life, Document.NOTE, meeting)
-    assert f"£12,500 | {status}\n" in text
+    assert f"£12,500 | {status.replace('awaiting', 'subject to')}\n" in text
     assert read_screens(life, meeting) == (status.lower(), status)
-    assert ("It still awaited a signature." in text) is not is_signed
+    assert ("This was subject to signature." in text) is not is_signed
     assert "RESOLVED: to ratify" in text
     (vote,) = (item.answer.vote for item in load(life, Document.MINUTES, meeting).about.items if item.answer)
     assert (vote.voted, vote.against) == (False, ())

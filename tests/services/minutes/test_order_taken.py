@@ -125,7 +125,7 @@ async def test_someone_who_voted_on_an_item_did_not_leave_before_it(world):
     await meeting.go_to("Budget")
     await meeting.leave("gp")
     await meeting.finish("Budget")
-    assert "after item 5)" in find_line(await meeting.close(), "Present:")
+    assert "after item 5; missed item 3)" in find_line(await meeting.close(), "Present:")
 
 
 async def test_someone_who_leaves_while_a_vote_is_open_left_during_that_item(world):
@@ -144,7 +144,7 @@ async def test_the_count_of_those_present_includes_someone_listed_who_left(world
     await meeting.leave("gp")
     text = await meeting.close()
     assert find_line(text, "Present:").count("Person ") == 8
-    assert "The meeting was quorate (8 present, 6 required)." in text
+    assert "The meeting was quorate (8 attended, 6 required)." in text
 
 
 async def test_each_outcome_is_called_what_it_was(world):
@@ -183,3 +183,24 @@ async def test_items_added_after_the_start_come_before_any_other_business(world,
         for seat in ("lead", "development-manager"):
             await agree(world, meeting, seat)
     assert list(await agenda(world, meeting)) == [WELCOME, DECLARATIONS, *TITLES, OTHER, *["Staffing"] * has_part_two]
+
+
+async def test_someone_who_left_before_an_earlier_item_was_taken_is_said_to_have_missed_it(world):
+    meeting = await Meeting.start(world)
+    await meeting.carry("Budget")
+    await meeting.carry("Parks")
+    await meeting.leave("medicines")
+    await meeting.carry("Roads")
+    assert "after item 5; missed item 4)" in find_line(await meeting.close(), "Present:")
+
+
+async def test_declarations_that_are_asked_for_at_a_later_item_keep_their_place(world):
+    ident = await gathered(world, (*SEVEN, "medicines"), matters="\n".join(TITLES))
+    meeting = Meeting(world, ident, await agenda(world, ident))
+    await meeting.finish(WELCOME)
+    await meeting.go_to("Budget")
+    await meeting.finish("Budget")
+    await meeting.go_to("Roads")
+    await meeting.do(nobody_declares, NobodyDeclares, meeting=ident)
+    await meeting.carry("Roads")
+    assert not any(EXPLANATION in line for line in await meeting.close())

@@ -25,7 +25,7 @@ from bot.services.checks.visibility import Readers
 from bot.services.corrections.drafts import DraftWording, SaveCorrections, draft_wording
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.documents import minutes
-from bot.services.documents.downloads import AskFile, ask_file
+from bot.services.documents.downloads import OwnMinutes
 from bot.services.documents.own_minutes import KeepOwnMinutes, RemovePublicCopy, keep_own_minutes, remove_public_copy
 from bot.services.interests.publication import WithholdInterest, find_publication, withhold_interest
 from bot.services.meetings.chairing import Begin, begin
@@ -46,6 +46,7 @@ from tests.services.minutes.helpers.own_minutes import (
     PUBLIC,
     WORD,
     add_copy,
+    ask,
     download,
     read_contents,
     tick,
@@ -78,11 +79,6 @@ from tests.support.views.papers.reading import lines
 from tests.support.views.reading import read
 
 QUESTION = "minutes-file-question"
-
-
-async def ask(world, held, person=NURSE, **facts):
-    query = DocumentQuery(act=world.act(person), document=Document.MINUTES, about=held.meeting)
-    return await world.do(ask_file, AskFile, person, query=query, forms=("pdf",), **facts)
 
 
 async def hold_and_upload(world, file=WORD, *, confidential=False):
@@ -173,7 +169,7 @@ async def test_members_are_told_what_changed_in_the_note_and_that_the_file_did_n
     assert (said.startswith("Draft 3 replaces the earlier minutes"), "not changed" in said) == (True, False)
 
 
-async def test_only_the_committee_gets_the_file_and_never_by_email(world):
+async def test_only_the_committee_gets_the_file_and_not_by_email_unless_it_asks(world):
     held = await hold_and_upload(world, PDF)
     await approve(world, held)
     assert await download(world, held, GUEST) is None
@@ -181,7 +177,7 @@ async def test_only_the_committee_gets_the_file_and_never_by_email(world):
         assert await download(world, held, "", readers=readers) is None
         note = await text(world, held, readers=readers)
         assert ("RESOLVED" in note, OPEN_NOTE in note, "Approved on" in note) == (True, False, True)
-    with pytest.raises(ValueError, match="never emailed"):
+    with pytest.raises(ValueError, match="emailed only if"):
         await download(world, held, via="mail")
 
 
@@ -208,7 +204,7 @@ async def test_each_upload_is_the_next_draft_and_the_last_one_is_approved(world)
     (request,) = (row for row in await world.look(lambda tx: tx.corrections(held.meeting)) if row.person == DENTIST)
     accepted(await upload(world, held, PDF, correction=request.id))
     assert [message["to"] for message in await world.parcels("minutes-corrected")] == [DENTIST]
-    assert [(sent["to"], sent["data"]["forms"]) for sent in await world.parcels("file")] == [(NURSE, "original pdf")]
+    assert [(sent["to"], sent["data"]["forms"]) for sent in await world.parcels("file")] == [(NURSE, "original")]
     note = await text(world, held, NURSE)
     assert ("Draft 3" in note, "I left early" in note, await world.parcels(QUESTION)) == (True, True, [])
     await approve(world, held)
@@ -425,7 +421,7 @@ async def test_erasure_says_that_the_file_is_not_searched_and_deletes_it_whole(w
     assert "papers" in (await world.ask(preview_erasure, Erase, LEAD, **asked)).remains.fixed
     (listed,) = await world.ask(list_erasable, ErasePaper, LEAD, body=world.body)
     accepted(await world.do(erase_paper, ErasePaper, LEAD, body=world.body, paper=listed.id, reason="Names a patient"))
-    refused(await ask(world, held, needs_original=True), "minutes-file-not-for-you")
+    refused(await ask(world, held, minutes=OwnMinutes.FILE), "minutes-file-not-for-you")
     note = await text(world, held, NURSE)
     assert ("RESOLVED" in note, "has been erased" in note) == (True, True)
     assert "minutes.download" not in str(minutes_views.minutes(await look(world, held.meeting, NURSE), words()))

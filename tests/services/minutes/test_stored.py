@@ -304,7 +304,7 @@ async def test_the_nature_of_an_interest_is_public_only_while_it_may_be_publishe
     assert "(details withheld)" in await text(world, held, readers=Readers.PUBLIC)
 
 
-async def test_a_balance_that_counts_a_confidential_cost_is_only_for_those_who_may_know_it(world):
+async def test_a_confidential_cost_is_only_for_those_who_may_know_it_and_no_balance_reveals_it(world):
     await world.do(enter_budget, EnterBudget, SECRETARY, body=world.body, amount="20,000", **YEAR)
     meeting = await gathered(world, SEATS[1:], matters="Contract dispute\nStaffing")
     items = [item.id for item in await matters(world, meeting)]
@@ -320,4 +320,5 @@ async def test_a_balance_that_counts_a_confidential_cost_is_only_for_those_who_m
     await send(world, held)
     await approve(world, held)
     editions = await read_every_edition(world, held)
-    assert {reader for (reader, _), paper in editions.items() if "£14,000" in said_in(paper)} == {"both parts"}
+    assert {reader for (reader, _), paper in editions.items() if "£6,000" in said_in(paper)} == {"both parts"}
+    assert not any("£14,000" in said_in(paper) for paper in editions.values())

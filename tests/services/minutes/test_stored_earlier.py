@@ -101,12 +101,17 @@ async def test_migrate_stores_the_minutes_of_a_released_database(kept, tmp_path)
             await look(world, sitting.meeting) for sitting in sittings if sitting.minutes is not MinutesState.NONE
         ]
         briefs = [brief for brief in briefs if not brief.meeting.earlier]
+        # The story sends two sets of minutes without storing them. Only a migration before 0169 queues those.
+        is_queued = kept[0] < "0169"
+        briefs = [brief for brief in briefs if is_queued or brief.body.key not in ("cluster", "valley")]
         assert briefs
         assert all(brief.stored.copies.keys() == {"en", "cy"} for brief in briefs)
         approved = [brief.meeting.id for brief in briefs if brief.sitting.minutes is MinutesState.APPROVED]
         minutes = [await text(world, Held(meeting, "", "", "", "")) for meeting in approved]
         reconstructed = [content for content in minutes if "reconstructed" in content]
-        assert ["The hall is free." in content for content in reconstructed] == ([True] if kept[0] >= "0062" else [])
+        assert ["The hall is free." in content for content in reconstructed] == (
+            [True] if is_queued and kept[0] >= "0062" else []
+        )
         stored_by_release = [content for content in minutes if content not in reconstructed]
         # Only 0.6.0 listed a correction that the secretary could accept alone.
         lists_correction = [kept[0] == "0144"] if kept[0] >= "0144" else []

@@ -65,7 +65,7 @@ async def test_a_secretary_who_may_start_a_vote_gets_the_proposal(world):
     await name_deputy(world, COLLEAGUE, **NOW)
     made = await proposes(world, is_urgent=True)
     assert {message["to"] for message in await world.parcels("proposal-made")} == {LEAD, COLLEAGUE, SECRETARY}
-    assert await owed(world) == [(LEAD, COLLEAGUE, SECRETARY)]
+    assert await owed(world) == [(COLLEAGUE, SECRETARY)]
     assert await list_warnings(world) == [False]
     declined = await world.do(decline, DeclineProposal, SECRETARY, proposal=made.proposal, reason="Next week")
     assert declined.proposal == made.proposal
@@ -85,7 +85,8 @@ async def test_the_deputy_of_a_chair_who_voted_before_going_away_is_next_in_orde
     await world.vote(business.id, "lead")
     await name_deputy(world, COLLEAGUE, **NOW)
     declared = await business.declare(GP)
-    assert set(await business.requests(declared)) == await find_task_owners(world) == {LEAD, COLLEAGUE}
+    assert set(await business.requests(declared)) == {LEAD, COLLEAGUE}
+    assert await find_task_owners(world) == {COLLEAGUE}
     assert await world.look(lambda tx: list_vote_chairs(tx, tx.decision(business.id))) == (LEAD, COLLEAGUE)
     assert await Inbox(world, COLLEAGUE).count() == 1
     assert not await business.rule(declared, SECRETARY)
@@ -95,7 +96,8 @@ async def test_the_deputy_of_a_chair_who_voted_before_going_away_is_next_in_orde
 async def test_the_deputy_gets_a_ruling_that_a_closed_vote_awaits_when_the_chair_goes_away(world):
     business, declared = await close_awaiting_ruling(world)
     await go_away(world, **NOW)
-    assert set(await business.requests(declared)) == await find_task_owners(world) == {LEAD, COLLEAGUE}
+    assert set(await business.requests(declared)) == {LEAD, COLLEAGUE}
+    assert await find_task_owners(world) == {COLLEAGUE}
     assert await business.rule(declared, COLLEAGUE)
 
 

@@ -22,7 +22,8 @@ from tests.support.services.bodies.boards import ask, list_told
 from tests.support.services.bodies.late_departures import WAITING, appoint_from, enter, resign, settle
 from tests.support.services.inbox import Inbox
 from tests.support.services.secrecy.months import accepted
-from tests.support.services.world import ATTENDING, COLLEAGUE, OTHER, PEOPLE, SEATS, SECRETARY, refused
+from tests.support.services.votes.recording import takes_down
+from tests.support.services.world import ATTENDING, CHANNEL, COLLEAGUE, OTHER, PEOPLE, SEATS, SECRETARY, refused
 from tests.support.services.write_up_world import answer, audit, get_result
 
 LEAD, GP, DENTIST = (PEOPLE[seat] for seat in ("lead", "gp", "dental"))
@@ -124,6 +125,31 @@ async def test_cover_goes_with_the_member_and_undoing_the_departure_restores_the
     assert await settle(world, decision, tmp_path, waits=not is_undone) == expected
 
 
+@pytest.mark.parametrize(
+    ("how", "kind", "expected"),
+    [
+        ("self", "receipt", "You voted For"),
+        ("deputy", "deputy-voted", "voted For"),
+        ("recorded", "recorded-receipt", "For"),
+    ],
+)
+async def test_a_vote_that_counts_again_has_its_receipt_back_until_it_is_changed(either, how, kind, expected):
+    decision, inbox = await open_vote(either), Inbox(either, kind)
+    await (takes_down(either, decision) if how == "recorded" else cast_for_dentist(either, decision, how))
+    await inbox.deliver()
+    for _ in range(2):
+        await resign(either)
+        await inbox.deliver()
+        await appoint_from(either, DENTIST)
+        (receipt,) = await inbox.texts(DENTIST)
+        assert expected in receipt
+        assert not [untrue for untrue in ("since changed", "no longer counts") if untrue in receipt]
+
+    accepted(await either.vote(decision, DENTIST, Choice.AGAINST))
+    ending = "This vote no longer counts." if how == "deputy" else "You have since changed this vote."
+    assert ending in (await inbox.texts(DENTIST))[0]
+
+
 async def test_coming_back_later_does_not_undo_the_departure(world, tmp_path):
     decision = await open_vote(world)
     await world.vote(decision, "dental")
@@ -214,3 +240,26 @@ async def test_the_verifier_notices_a_departure_that_the_log_lacks(world, tmp_pa
         next(entry for entry in log if entry["type"] == "slack:decision:departures")["data"]["seats"] = {}
 
     assert "other seats were left out as vacant" in await audit(world, tmp_path, forget)
+
+
+@pytest.mark.parametrize(
+    ("last_day", "own", "public"),
+    [
+        ("2026-11-20", "ended on 20 Nov", "left on 20 Nov"),
+        ("2026-11-23", "ended on 23 Nov", "left on 23 Nov"),
+        ("", "ended on 24 Nov", "left on 24 Nov"),
+        ("2026-11-24", "ends on 24 Nov", "leaves on 24 Nov"),
+        ("2026-12-31", "ends on 31 Dec", "leaves on 31 Dec"),
+    ],
+)
+async def test_a_departure_is_announced_with_the_last_day(world, last_day, own, public):
+    inbox = Inbox(world, "appointment-over", "members-changed")
+    await resign(world, last_day)
+    assert f"Your appointment {own}" in (await inbox.texts(DENTIST))[0]
+    assert public in (await inbox.texts(CHANNEL))[-1]
+
+
+async def test_a_backdated_successor_gives_the_day_before_as_the_last_day(world):
+    inbox = Inbox(world, "appointment-over")
+    await appoint_from(world, OTHER, "2026-11-21")
+    assert "Your appointment ended on 20 Nov" in (await inbox.texts(DENTIST))[0]

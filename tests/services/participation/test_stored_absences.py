@@ -59,7 +59,8 @@ async def test_the_secretary_is_asked_too_until_a_chair_with_no_deputy_is_back(w
     business = Business(world, await world.opened(), is_vote=True)
     await leave(world, **span)
     declared = await business.declare(GP)
-    assert set(await business.requests(declared)) == await find_task_owners(world) == {LEAD, SECRETARY}
+    assert set(await business.requests(declared)) == {LEAD, SECRETARY}
+    assert await find_task_owners(world) == {SECRETARY}
     assert await world.look(lambda tx: list_vote_chairs(tx, tx.decision(business.id))) == (LEAD, SECRETARY)
     await press_back(world, LEAD)
     assert not await business.rule(declared, SECRETARY)

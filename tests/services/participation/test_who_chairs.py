@@ -51,20 +51,19 @@ async def prompt(world, days):
 
 
 @pytest.mark.parametrize(
-    ("cover", "chairs"),
+    ("cover", "chairs", "prompted"),
     [
-        ({"first": "2026-12-07", "last": "2026-12-31"}, True),
-        ({"first": "2026-12-10", "last": "2026-12-11"}, True),
-        ({"first": "2026-12-07", "last": "2026-12-09"}, False),
-        ({"first": "2026-12-11", "last": "2026-12-31"}, False),
-        ({"scope": "standing"}, False),
+        ({"first": "2026-12-07", "last": "2026-12-31"}, True, [{COLLEAGUE}, {SECRETARY}, {COLLEAGUE}]),
+        ({"first": "2026-12-10", "last": "2026-12-11"}, True, [{LEAD, COLLEAGUE}, {SECRETARY}, {COLLEAGUE}]),
+        ({"first": "2026-12-07", "last": "2026-12-09"}, False, [{SECRETARY}, {LEAD}, {LEAD}]),
+        ({"first": "2026-12-11", "last": "2026-12-31"}, False, [{LEAD}, {SECRETARY}, {SECRETARY}]),
+        ({"scope": "standing"}, False, [{LEAD}, {SECRETARY}, {LEAD}]),
     ],
 )
-async def test_the_deputy_who_will_chair_is_prompted_and_can_record_the_outcome(world, cover, chairs):
+async def test_the_deputy_who_will_chair_is_prompted_and_can_record_the_outcome(world, cover, chairs, prompted):
     item = await carry(world)
     await name_deputy(world, COLLEAGUE, **cover)
-    expected = {LEAD, COLLEAGUE} if chairs else {LEAD}
-    assert [await prompt(world, days) for days in (-3, 0, 1)] == [expected, {SECRETARY}, expected]
+    assert [await prompt(world, days) for days in (-3, 0, 1)] == prompted
     if chairs:
         assert await world.ask(list_decisions_to_ratify, RatifiableQuery, COLLEAGUE)
     facts = {"present": SEATS, "deputies": (("lead", COLLEAGUE),), "declared": "Asked at the start"}

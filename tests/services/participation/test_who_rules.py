@@ -74,7 +74,7 @@ async def test_the_deputy_is_asked_too_only_while_the_chair_is_away(world, route
     business = await set_up(world, route, started=False)
     declared = await business.declare(GP)
     assert set(await business.requests(declared)) == ({LEAD, COLLEAGUE} if cover is CURRENT else {LEAD})
-    assert await find_task_owners(world) == set(await business.requests(declared))
+    assert await find_task_owners(world) == {COLLEAGUE if cover is CURRENT else LEAD}
     assert await business.rule(declared, COLLEAGUE) is (cover is CURRENT)
     assert await business.rule(declared, LEAD, Ruling.SPEAK)
     assert not await business.rule(declared, COLLEAGUE, Ruling.TAKE_PART)

@@ -140,7 +140,7 @@ async def test_what_an_earlier_version_wrote_in_the_log_is_reported_and_left(wor
     await told(world)
     await world.do(log_as_before, VerifyQuery, SECRETARY)
     result = await erased(world)
-    (line,) = describe_remains(result.remains, result.zone, words())
+    _unsearched, line = describe_remains(result.remains, result.zone, words())
     assert line.startswith("The text stays in 1 audit log entry (Tuesday 1 December 2026)")
     assert [name for name in await traces(world, SAID) if ".db" not in name] == ["events.bytes"]
     for text in (SAID, "resigned"):

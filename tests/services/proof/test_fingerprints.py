@@ -115,7 +115,7 @@ async def test_fingerprints_that_a_release_wrote_still_match_and_still_reveal_an
 
 def test_a_column_that_a_migration_adds_leaves_fingerprints_as_they_were():
     layout, older = Layout("bodies"), Layout("bodies")
-    assert older.names.pop() == "public"
+    assert older.names.pop() == "attaches_files"
     older._defaults.pop()
     row = ("x",) * len(older.names)
     assert layout.fingerprint((*row, False), "salt") == older.fingerprint(row, "salt")

@@ -7,7 +7,8 @@ import pytest
 
 from bot.jobs import periodic
 from bot.services.bodies.profiles import RememberPerson, remember_person
-from storage.facts import Person, PersonKind
+from bot.services.reminders.preferences import ChooseNotices, choose_notices
+from storage.facts import Notices, Person, PersonKind
 from tests.support.services.inbox import Inbox
 from tests.support.services.meetings.roll import assert_verifies
 from tests.support.services.world import CHANNEL, DEADLINE, PEOPLE, SEATS, START, TEAM
@@ -30,6 +31,7 @@ async def close(world, at=DEADLINE, context=None):
 
 
 async def test_the_result_counts_only_the_downtime_within_the_vote(either):
+    await either.do(choose_notices, ChooseNotices, PEOPLE["gp"], notices=Notices.ALL)
     await either.opened()
     await beat(either, START + MINUTE)
     inbox = await close(either, DEADLINE + timedelta(days=5))

@@ -208,7 +208,7 @@ async def test_details_ask_for_a_proxy_only_while_it_is_to_be_cast(world, is_cas
 
     decision = await world.opened()
     proxy = await give(world, decision)
-    assert "Cast it from" in await read_details()
+    assert ": not cast" in await read_details()
     await (choose(world, proxy) if is_cast else world.votes(decision, ("dental",)))
-    assert "Cast it from" not in await read_details()
+    assert ": not cast" not in await read_details()
     assert ("You voted For as" in await read_details()) is is_cast

@@ -3,13 +3,12 @@
 from datetime import datetime, timedelta
 
 import pytest
-from playwright.async_api import expect
 
 from tests.stories.steps import MESSAGES
+from tests.support.stories.text_window import expect
 
-pytestmark = pytest.mark.browser
 
-
+@pytest.mark.browser
 async def test_a_deputy_for_some_days_and_a_proxy_whose_holder_chooses(demo, visit):
     window = await visit("U0OPTOMETRY")
     window.number = 800
@@ -39,9 +38,9 @@ async def test_a_deputy_for_some_days_and_a_proxy_whose_holder_chooses(demo, vis
     await window.sees("Request sent to")
     await window.become("Bethan Rowlands")
     await window.go("Quorate – Home")
-    home = window.page.locator("#home-blocks")
+    home = window.home
     await expect(home).to_contain_text("Answer a request to hold a proxy")
-    await home.locator('[data-action-id="task.open"]').first.click()
+    await window.tap_first(home, "task.open")
     await window.tap(window.dialog, "mandate.accept")
     await window.close()
     await expect(home).not_to_contain_text("Answer a request to hold a proxy")
@@ -82,7 +81,7 @@ async def test_a_proxy_vote_is_lodged_for_a_member_who_then_changes_it(demo, vis
     await window.fill(member="Anita Desai")
     await window.answered()
     await window.fill(holder="Bethan Rowlands", received="By email")
-    await window.dialog.get_by_label("Physiotherapy").select_option(label="For")
+    await window.fill_labelled("Physiotherapy", "For")
     await window.picture("proxy-votes-recording")
     await window.send()
     await window.close()
@@ -91,19 +90,19 @@ async def test_a_proxy_vote_is_lodged_for_a_member_who_then_changes_it(demo, vis
     receipt = await window.sees("Check the proxy that Mair Hopkin lodged for you", "Physiotherapy: For")
     await window.picture("proxy-votes-receipt")
     await window.tap(receipt, "proxyvotes.disown")
-    await window.page.locator("[data-role=confirm]").click()
+    await window.confirm()
     await window.sees("were incorrect")
     await window.go("cluster")
     await window.type("/quorate apologies")
     await window.fill(cover="A proxy")
     await window.fill(holder="Bethan Rowlands")
-    await window.dialog.get_by_label("Physiotherapy").select_option(label="Against")
+    await window.fill_labelled("Physiotherapy", "Against")
     await window.picture("proxy-votes-form")
     await window.send()
     await window.go(MESSAGES)
     await window.tap(await window.sees("Physiotherapy: Against"), "proxyvotes.change")
-    await window.dialog.get_by_label("Physiotherapy").select_option(label="Abstain")
+    await window.fill_labelled("Physiotherapy", "Abstain")
     await window.send()
     await window.tap(await window.sees("Physiotherapy: Abstain"), "proxyvotes.withdraw")
-    await window.page.locator("[data-role=confirm]").click()
+    await window.confirm()
     await window.sees("You have given no vote on any item")

@@ -1,11 +1,8 @@
 """The secretary keeps the action log, in a browser."""
 
-import pytest
-
 from tests.stories.acts import OPEN, Step, play
 from tests.support.stories.meetings.earlier_actions import count_closed, reach_matters_arising
 
-pytestmark = pytest.mark.browser
 SECRETARY = "Mair Hopkin"
 
 FROM_THE_COMMAND = (

@@ -1,10 +1,7 @@
 """Every act between a body and the one above it on the page: which that is, and what goes there."""
 
-import pytest
-
 from tests.stories.acts import MESSAGES, OPEN, Step, play
 
-pytestmark = pytest.mark.browser
 LEAD, SECRETARY = "Carys Llewellyn", "Mair Hopkin"
 PLAN = {"title": "Respiratory plan", "words": "https://example.org/plan", "asks": "For approval"}
 

@@ -2,11 +2,8 @@
 
 from datetime import datetime, timedelta
 
-import pytest
-
 from tests.stories.acts import MESSAGES, OPEN, Step, play
 
-pytestmark = pytest.mark.browser
 LEAD, GP, OPTICIAN, SECRETARY, PARTNER = (
     "Carys Llewellyn",
     "Dr Rhodri Pugh",

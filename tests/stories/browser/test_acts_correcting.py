@@ -2,14 +2,11 @@
 
 from datetime import datetime
 
-import pytest
-
 from tests.stories.acts import MESSAGES, OPEN, Step, play
 from tests.support.stories.console import Console
 from tests.support.stories.meetings import running
 from tests.support.stories.workspace import CHANNEL
 
-pytestmark = pytest.mark.browser
 LEAD, GP, SECRETARY = "Carys Llewellyn", "Dr Rhodri Pugh", "Mair Hopkin"
 REQUEST = ("Confirm corrections to the minutes",)
 OPEN_IT = Step(who=SECRETARY, at=MESSAGES, on=("Check and send the draft minutes",), taps="correct.open", keeps=True)

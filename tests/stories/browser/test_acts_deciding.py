@@ -2,8 +2,6 @@
 
 from datetime import datetime, timedelta
 
-import pytest
-
 from bot.services.bodies.adoption import AdoptBody, Adopted, adopt_body
 from storage.facts import Act
 from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
@@ -13,7 +11,6 @@ from tests.stories.meetings.recorded_tie import record_casting_vote, start_meeti
 from tests.support.services.deciding import casting_terms
 from tests.support.stories.years import YEAR
 
-pytestmark = pytest.mark.browser
 LEAD, GP, DENTIST, SECRETARY, SIGNATORY = (
     "Carys Llewellyn",
     "Dr Rhodri Pugh",

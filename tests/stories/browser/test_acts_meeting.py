@@ -2,8 +2,6 @@
 
 from datetime import datetime, timedelta
 
-import pytest
-
 from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
 from tests.stories.browser.helpers.acts_meeting import DEPUTY, GP, LEAD, SECRETARY
 from tests.stories.meetings.helpers.late_show_of_hands import record_without_closing, start_late
@@ -11,9 +9,8 @@ from tests.support.stories.console import Console
 from tests.support.stories.meetings.running import called, day
 from tests.support.stories.workspace import CHANNEL
 
-pytestmark = pytest.mark.browser
 OPTICIAN, STAND_IN = "Siân Maddocks", "Dr Ffion Morris"
-MATTERS = "Winter pressures\nFlu clinics"
+MATTERS = "Flu clinics\nWinter pressures"
 PAPER = {"item": "Flu clinics", "title": "Rota", "link": "https://files.example/rota"}
 NOTICE = ("Additional meeting on ", "Winter pressures")
 THERE = (GP, "Anita Desai", "Huw Bevan", OPTICIAN, "Margaret Osei", "Tomos Vaughan", "Nia Cadwaladr")
@@ -44,9 +41,10 @@ def before_it(day: str) -> tuple[Step, ...]:
         Step(who=DEPUTY, at=MESSAGES, on=("Agree the agenda",), taps="agenda.agree"),
         Step(who=DEPUTY, sees=("Agenda agreed", "Flu clinics")),
         Step(who=SECRETARY, types="/quorate agenda", shows=("Winter pressures",), keeps=True),
-        Step(who=SECRETARY, at=OPEN, taps="agenda.paper", fills=PAPER, shows=("Paper added",)),
+        Step(who=SECRETARY, at=OPEN, taps="agenda.paper", shows=("up to 10 MB",), keeps=True),
+        Step(who=SECRETARY, at=OPEN, taps="agenda.paper-link", fills=PAPER, shows=("Paper added",)),
         Step(who=SECRETARY, types="/quorate agenda", shows=("https://files.example/rota",), keeps=True),
-        Step(who=SECRETARY, at=OPEN, taps="agenda.papers-out", sure=True, shows=("Agenda and papers sent",)),
+        Step(who=SECRETARY, at=OPEN, taps="agenda.send", shows=("Update sent",)),
         Step(who=GP, on=NOTICE, taps="agenda.add", fills={"title": "Parking"}, sees=("Late item sent",)),
         Step(who=LEAD, at=MESSAGES, on=("Late item needs your agreement", "Parking"), taps="agenda.leave-out"),
         Step(who=GP, at=MESSAGES, sees=("is not on the agenda", "Parking")),
@@ -295,7 +293,7 @@ async def test_every_act_around_a_meeting_is_done_on_the_page(demo, visit):
     await demo.move(to=f"{day}T14:00:00+00:00")
     await play(window, at_it(after))
     await play(window, AFTER_IT)
-    await window.dialog.get_by_label("Welcome and apologies").fill("Dr Pugh came at half past two.")
+    await window.fill_labelled("Welcome and apologies", "Dr Pugh came at half past two.")
     await play(window, ONCE_THE_NOTE_IS_EDITED)
     ahead = (await demo.move(seconds=1))["moments"]
     await demo.move(moment=next(one["id"] for one in ahead if one["label"] == "To the next meeting (cluster)"))

@@ -2,13 +2,10 @@
 
 from pathlib import Path
 
-import pytest
-from playwright.async_api import expect
-
 from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
+from tests.support.stories.text_window import expect
 from tests.support.stories.years import YEAR
 
-pytestmark = pytest.mark.browser
 LEAD, PHARMACIST, OPTICIAN, STAND_IN, CARRIER, SECRETARY = (
     "Carys Llewellyn",
     "Anita Desai",
@@ -274,11 +271,9 @@ HANDED_IN = (
 
 async def look_again(window) -> None:
     """Ask for the review anew until its terms have been looked through, which takes as long as it takes."""
-    checked = window.dialog.get_by_text("still being checked")
-    ready = window.dialog.get_by_text("Nothing takes effect until")
     for _ in range(20):
-        await expect(checked.or_(ready).first).to_be_visible()
-        if await ready.count():
+        if "still being checked" not in await window.dialog.inner_text():
+            await expect(window.dialog).to_contain_text("Nothing takes effect until")
             return
         await window.send()
     raise AssertionError("the terms are still being looked through")

@@ -2,12 +2,9 @@
 
 from datetime import datetime, timedelta
 
-import pytest
-
 from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
 from tests.support.stories.years import YEAR
 
-pytestmark = pytest.mark.browser
 CHAIR, VICE, PLANNER = "Dr Kwame Boateng", "Gwenllian Parry", "Simon Castell"
 SECRETARY = "Mair Hopkin"
 THERE = (VICE, PLANNER, "Robert Ashdown", "Carys Llewellyn", "Dewi Samuel", "Mostyn", "Eady")
@@ -72,12 +69,16 @@ def confided(day):
         Step(who=LEAD, types="/quorate open", taps="open.more", keeps=True, shows=("Reason for confidentiality",)),
         Step(who=LEAD, at=OPEN, fills={**rota, "class": "Ordinary", "time": "17:00"}, sees=("Vote started.",)),
         Step(who=GP, sees=("Confidential vote", "It names staff")),
-        Step(who=GP, at=MESSAGES, on=("Confidential vote",), taps="message.open", shows=("That it changes.",)),
+        Step(who=GP, at=MESSAGES, on=("It names staff",), taps="message.open", shows=("That it changes.",)),
         Step(who=LEAD, on=("Confidential vote",), taps="decision.needed", keeps=True, shows=("The rota",)),
         Step(who=LEAD, at=OPEN, taps="decision.disclose", sends=True, sees=("no longer confidential",)),
         Step(who=GP, sees=("The rota", "That it changes.")),
         Step(who=LEAD, on=("The rota", "That it changes."), taps="decision.needed", keeps=True),
         Step(who=LEAD, at=OPEN, taps="decision.change", fills={"title": "The new rota"}, sees=("The new rota",)),
+        Step(who=LEAD, on=("The new rota", "That it changes."), taps="decision.needed", keeps=True),
+        Step(who=LEAD, at=OPEN, taps="decision.confidential", fills={"reason": "Pay"}, sees=("now confidential",)),
+        Step(who=LEAD, on=("Confidential vote",), taps="decision.needed", keeps=True),
+        Step(who=LEAD, at=OPEN, taps="decision.kept-from", sends=True, sees=("Saved.",)),
     )
 
 
@@ -119,7 +120,7 @@ async def test_a_member_of_two_committees_declares_on_a_vote_and_in_the_register
     window = await visit("U0LEAD", "C0PCPG")
     await window.type("/quorate declare")
     await window.fill(body="Rhydfelin Cluster", kind="Financial", nature="My practice is next door.")
-    await window.field("register").get_by_text("Add this to the register too").click()
+    await window.fill(register=("Add this to the register too",))
     await window.fill(organisation="Rhydfelin Surgery")
     await window.send()
     await window.sees("Interest declared.", "Added to the register.")

@@ -2,12 +2,8 @@
 
 from datetime import datetime, timedelta
 
-import pytest
-
 from tests.stories.acts import OPEN, Step, play
 from tests.support.stories.meetings import running
-
-pytestmark = pytest.mark.browser
 
 
 def step(*shows: str, **action) -> Step:
@@ -40,7 +36,7 @@ async def test_the_secretary_changes_and_removes_a_decision(demo, visit):
         step("Decision removed.", taps="console.remove-decision"),
     )
     await play(window, steps)
-    await window.page.keyboard.press("Escape")
+    await window.back()
     await play(window, [step("Flu clinics", taps="console.rows")])
     await demo.move(seconds=3 * 3600)
     steps = (

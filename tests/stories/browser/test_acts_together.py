@@ -2,7 +2,6 @@
 
 from datetime import datetime, timedelta
 
-import pytest
 import yaml
 
 from bot.adoption import adopt, read_bodies
@@ -10,7 +9,6 @@ from bot.services.bodies.adoption import Adopted
 from tests.stories.acts import MESSAGES, OPEN, Step, play
 from tests.support.services.residents import SEATS, TERMS
 
-pytestmark = pytest.mark.browser
 CHAIR, NORTH, SOUTH, EAST = "Carys Llewellyn", "Huw Bevan", "Siân Maddocks", "Margaret Osei"
 PEOPLE = ("LEAD", "GP", "PHARMACY", "DENTAL", "OPTOMETRY", "NURSING", "AHP", "THIRDSECTOR", "MEDICINES")
 

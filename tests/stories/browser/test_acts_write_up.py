@@ -3,8 +3,6 @@
 from datetime import datetime, timedelta
 from unittest.mock import patch
 
-import pytest
-
 from bot.services.bodies.terms import NewVersion, add_version
 from bot.terms.reading import read_terms_data
 from tests.stories.acts import OPEN, Step, play
@@ -12,8 +10,6 @@ from tests.support.services.world import FILL, Query
 from tests.support.stories.hall import make_runner
 from tests.support.stories.meetings import running
 from tests.support.stories.workspace import CHANNEL
-
-pytestmark = pytest.mark.browser
 
 
 def step(*shows: str, **action) -> Step:
@@ -46,9 +42,9 @@ async def test_the_secretary_writes_up_from_the_agenda(demo, visit):
         step("What is the interest?", row="Declarations of interest", taps="console.interest"),
     )
     await play(window, steps)
-    await window.page.keyboard.press("Escape")
+    await window.back()
     await play(window, [step("Due", row="Winter pressures", taps="console.action")])
-    await window.page.keyboard.press("Escape")
+    await window.back()
     steps = (
         step(row="Winter pressures", taps="console.sub-item"),
         step(".1 Extra beds", fills={"title": "Extra beds"}),

@@ -3,21 +3,21 @@
 import asyncio
 
 import pytest
-from playwright.async_api import expect
 
 from bot.services.bodies.adoption import AdoptBody, Adopted, adopt_body
 from bot.terms.reading import read_terms_data
 from storage.facts import Act
 from tests.stories.steps import MESSAGES
+from tests.support.stories.text_window import expect
 from tests.support.stories.window import PICTURES
 from tests.support.upgrades import run_upgrade
 from tests.support.waiting import LONG_TIMEOUT_SECONDS
 
-pytestmark = pytest.mark.browser
 GENERAL = "C0GENERAL"
 NUMBERS = {"members": "12", "quorum": "4", "majority": "7", "three_quarters": "9"}
 
 
+@pytest.mark.browser
 async def test_a_secretary_sets_a_body_up_and_the_chair_activates_it(demo, visit):
     PICTURES.mkdir(exist_ok=True)
     world = demo.slack.stage.world
@@ -121,6 +121,8 @@ async def _list(window):
     await window.send()
     await expect(window.dialog).to_contain_text("Check the list before")
     await window.picture("bodies-list")
+    await window.pick(window.dialog, "Huw Bevan")
+    await expect(window.dialog).to_contain_text("Office or title of Huw Bevan")
     await window.send()
 
 
@@ -129,7 +131,7 @@ async def _activate(window):
     asked = await window.sees("Approve the rules for Blaenau Cluster")
     await window.picture("bodies-activation")
     await window.tap(asked, "setup.activate")
-    await window.page.locator("[data-role=confirm]").click()
+    await window.confirm()
     await window.sees("approved the rules for Blaenau Cluster")
     await window.go("general")
     await window.tap(await window.sees("Blaenau Cluster now takes its decisions in this channel"), "practice.begin")

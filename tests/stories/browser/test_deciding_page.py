@@ -1,13 +1,10 @@
 """A vote by phone, views and an urgent decision, as people see them on the page."""
 
-import pytest
-from playwright.async_api import expect
-
 from tests.stories.deciding.talks import GENERAL, opens, talks
+from tests.support.stories.text_window import expect
 from tests.support.stories.window import PICTURES
 from tests.support.stories.years import YEAR
 
-pytestmark = pytest.mark.browser
 MESSAGES = "Quorate – Messages"
 REF = f"cluster-{YEAR}-1"
 
@@ -91,8 +88,8 @@ async def test_agreement_is_sought_on_the_card_and_the_lead_moves_on_to_the_vote
     await window.go(MESSAGES)
     raised = await window.sees("has raised a concern")
     await window.picture("deciding-concern-raised")
-    await raised.locator('[data-action-id="consensus.vote"]').click()
-    await window.page.locator("[data-role=confirm]").click()
+    await window.tap(raised, "consensus.vote")
+    await window.confirm()
     await window.sees("This has moved to a vote")
     await window.sees("no longer needs a response")
     await window.picture("deciding-vote-asked")

@@ -3,16 +3,14 @@
 import io
 from datetime import UTC, datetime
 
-import pytest
 from openpyxl import load_workbook
-from playwright.async_api import expect
 
 from bot.documents.writers.workbook import write
 from bot.text import words
 from bot.views.papers.workbooks import empty_workbook
+from tests.support.stories.text_window import expect
 from tests.support.stories.window import PICTURES
 
-pytestmark = pytest.mark.browser
 EXCEL = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
 
@@ -31,13 +29,11 @@ async def test_the_secretary_takes_in_what_the_body_had_before(demo, visit):
     window = await visit("U0SECRETARY")
     await window.type("/quorate earlier")
     await expect(window.dialog).to_contain_text("Import decisions, minutes")
-    await window.field("file").locator("input").set_input_files([filled(["Open on Saturdays", "some day"])])
+    await window.upload("file", [filled(["Open on Saturdays", "some day"])])
     await window.send()
     await expect(window.dialog).to_contain_text("Decisions, row 5: Write “some day” as a date")
     await window.picture("earlier-doubt")
-    await (
-        window.field("file").locator("input").set_input_files([filled(["Open on Saturdays", "3 March 2026", "Agreed"])])
-    )
+    await window.upload("file", [filled(["Open on Saturdays", "3 March 2026", "Agreed"])])
     await window.send()
     await expect(window.dialog).to_contain_text("Decisions: 1 row.")
     await window.picture("earlier-preview")
@@ -48,9 +44,9 @@ async def test_the_secretary_takes_in_what_the_body_had_before(demo, visit):
     await window.picture("earlier-register")
     await window.type("/quorate earlier")
     corrected = filled(["Open on Saturdays", "3 March 2026", "Agreed", None, 12.5, "Ask Mair"], unit=" (£000)")
-    await window.field("file").locator("input").set_input_files([corrected])
+    await window.upload("file", [corrected])
     await window.send()
-    await window.dialog.get_by_text("Thousands of pounds: 12.5 means £12,500").click()
+    await window.pick(window.dialog, "Thousands of pounds: 12.5 means £12,500")
     await window.picture("earlier-question")
     await window.send()
     await expect(window.dialog).to_contain_text("Amount: was empty, now £12,500.")
@@ -59,5 +55,5 @@ async def test_the_secretary_takes_in_what_the_body_had_before(demo, visit):
     await window.sees("1 earlier record corrected.")
     await window.go("general")
     await window.type("/quorate earlier")
-    await window.dialog.locator('[data-action-id="earlier.ask"]').first.click()
+    await window.tap_first(window.dialog, "earlier.ask")
     await expect(window.dialog).to_contain_text("Import decisions, minutes")

@@ -2,12 +2,9 @@
 
 from datetime import datetime, timedelta
 
-import pytest
-
 from tests.stories.acts import AGENDA_CHECK, HOME, OPEN, Step, play
 from tests.stories.browser.helpers.acts_meeting import LEAD, SECRETARY
 
-pytestmark = pytest.mark.browser
 PLOTS = "\n".join(f"Plot {number}" for number in range(50))
 
 

@@ -3,16 +3,16 @@
 from datetime import timedelta
 
 import pytest
-from playwright.async_api import expect
 
 from tests.stories.steps import MESSAGES
+from tests.support.stories.text_window import expect
 from tests.support.stories.window import PICTURES
 
-pytestmark = pytest.mark.browser
 CENTRE = "Rhydfelin Health Centre"
 NATURE = "My shop rents its rooms there"
 
 
+@pytest.mark.browser
 async def test_an_interest_is_declared_read_and_used_on_a_decision(demo, visit):
     PICTURES.mkdir(exist_ok=True)
     window = await visit("U0PHARMACY")
@@ -32,7 +32,7 @@ async def test_an_interest_is_declared_read_and_used_on_a_decision(demo, visit):
     await window.go(MESSAGES)
     reminder = await window.sees("where you have registered an interest", CENTRE)
     await window.picture("interests-reminder")
-    await reminder.locator('[data-action-id="interest.use"]').click()
+    await window.tap(reminder, "interest.use")
     await expect(window.field("nature").locator("textarea")).to_have_value(f"{NATURE}\nOrganisation: {CENTRE}.")
     await window.picture("interests-prefilled")
     await window.send()
@@ -45,7 +45,7 @@ async def test_an_interest_is_declared_read_and_used_on_a_decision(demo, visit):
     await window.type("/quorate interests")
     await expect(window.dialog).to_contain_text(NATURE)
     await window.picture("interests-register")
-    await window.dialog.locator('[data-action-id="interest.nothing"]').click()
+    await window.tap(window.dialog, "interest.nothing")
     await expect(window.dialog).to_contain_text("Nothing to declare (recorded on")
     await window.picture("interests-nothing")
 
@@ -54,7 +54,7 @@ async def test_a_member_of_the_planning_group_confirms_for_the_year(demo, visit)
     PICTURES.mkdir(exist_ok=True)
     await demo.advance(timedelta(days=365 - 28 + 1))
     window = await visit("U0COUNTYDIRECTOR", "home")
-    home = window.page.locator("#home-blocks")
+    home = window.home
     await expect(home).to_contain_text("Confirm your membership")
     await window.picture("yearly-home")
     await window.go(MESSAGES)
@@ -64,7 +64,7 @@ async def test_a_member_of_the_planning_group_confirms_for_the_year(demo, visit)
     await window.sees("You’re continuing as a member.")
     await expect(asked).to_have_count(0)
     declarations = await window.sees("Are your declared interests correct")
-    await declarations.locator('[data-action-id="confirm.open"]').click()
+    await window.tap(declarations, "confirm.open")
     await expect(window.dialog).to_contain_text("Your interests")
     await window.picture("yearly-form")
     await window.fill(declarations="Yes")

@@ -1,13 +1,10 @@
 """A body's own Word file on the page: from the list of its members to the latest paper in it."""
 
-import pytest
-from playwright.async_api import expect
-
 from tests.stories.steps import MESSAGES
+from tests.support.stories.text_window import expect
 from tests.support.stories.window import PICTURES
 from tests.support.writers.letterheads import letterhead as made
 
-pytestmark = pytest.mark.browser
 WORD = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 
 
@@ -21,7 +18,7 @@ async def test_the_secretary_hands_in_a_letterhead_and_sees_a_paper_in_it(demo, 
     members = await window.sees("Members of")
     await window.tap(members, "letterhead.ask")
     file = {"name": "board.docx", "mimeType": WORD, "buffer": made("Cwm Taf Board", "{{paper}}")}
-    await window.field("file").locator("input").set_input_files([file])
+    await window.upload("file", [file])
     await window.picture("letterhead-form")
     await window.send()
     await window.sees("now use “board.docx”")

@@ -1,10 +1,7 @@
 """The Chair checks a chair's action, and corrects it."""
 
-import pytest
-
 from tests.stories.acts import OPEN, Step, play
 
-pytestmark = pytest.mark.browser
 LEAD = "Carys Llewellyn"
 LOCUM = {"title": "Locum cover", "text": "That we hire a locum.", "amount": "24000", "reason": "The GP is ill."}
 

@@ -1,10 +1,7 @@
 """The secretary adds spending to a budget that was entered after it was decided."""
 
-import pytest
-
 from tests.stories.acts import OPEN, Step, play
 
-pytestmark = pytest.mark.browser
 SECRETARY = "Mair Hopkin"
 BUDGET = {"name": "Next year", "source": "The PCPG", "begins": "2027-04-01", "ends": "2028-03-31", "amount": "40,000"}
 VOTERS = (

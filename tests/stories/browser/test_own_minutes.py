@@ -2,19 +2,15 @@
 
 from datetime import datetime
 
-import pytest
-from playwright.async_api import expect
-
 from bot.handlers.meetings import minutes
 from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from storage.facts import Act
 from tests.support.outside.pages import run
 from tests.support.stories.meetings.running import LEAD, SECRETARY, console
 from tests.support.stories.papers.own_minutes import hold_meeting, start_next_meeting
+from tests.support.stories.text_window import expect
 from tests.support.stories.window import PICTURES
 from tests.support.writers.uploaded import make_pdf
-
-pytestmark = pytest.mark.browser
 
 
 async def make_confidential(demo, meeting):
@@ -22,6 +18,17 @@ async def make_confidential(demo, meeting):
     item = next(item.id for item in items if item.title == "Flu clinics")
     act = Act(team=demo.slack.world.team_id, person=LEAD)
     await demo.demo.bot.store.run(keep_confidential, KeepConfidential(act=act, item=item, reason="Legal advice"))
+
+
+async def download_each(window):
+    """Get her file and Quorate's note, and then her file from the next meeting's papers."""
+    routes = ("minutes minutes.download", "minutes minutes.note", "agenda papers.show papers.minutes")
+    for command, *actions in map(str.split, routes):
+        await window.close_all()
+        await window.type(f"/quorate {command}")
+        for action in actions:
+            await window.tap(window.dialog, action)
+        await expect(window.dialog).to_contain_text("on its way")
 
 
 async def test_the_secretarys_own_minutes_are_sent_kept_approved_and_given_a_public_copy(demo, visit, monkeypatch):
@@ -32,7 +39,7 @@ async def test_the_secretarys_own_minutes_are_sent_kept_approved_and_given_a_pub
     async def upload():
         await press("minutes.own", "Your minutes")
         file = {"name": "November.pdf", "mimeType": "application/pdf", "buffer": make_pdf("The minutes")}
-        await window.field("file").locator("input").set_input_files([file])
+        await window.upload("file", [file])
         await window.picture("own-minutes-form")
         await window.send()
         await demo.until(lambda: "Your minutes have been sent" in console(demo, SECRETARY).text, "the confirmation")
@@ -54,26 +61,26 @@ async def test_the_secretarys_own_minutes_are_sent_kept_approved_and_given_a_pub
     meeting = demo.slack.view(SECRETARY)["private_metadata"]
     await upload()
     await press("minutes.own", "What has changed?")
-    await window.dialog.locator('[data-action-id="minutes.drop-file"]').click()
-    await window.page.locator("[data-role=confirm]").click()
+    await window.tap(window.dialog, "minutes.drop-file")
+    await window.confirm()
     await expect(window.dialog).to_contain_text("Draft sent to every member")
     await reopen()
     await upload()
     await expect(window.dialog).to_contain_text("The minutes are a file: November")
     await window.picture("own-minutes")
-    await press("minutes.download", "on its way")
+    await download_each(window)
 
     await make_confidential(demo, meeting)
     await reopen()
     await press("minutes.keep-file", "The file must leave out")
-    await window.field("confirmed").locator("input").check()
+    await window.tick("confirmed")
     await window.send()
     await expect(window.dialog).to_contain_text("The file has been kept")
 
     await (await start_next_meeting(demo, LEAD)).submit(minutes="approved")
     await reopen()
     await press("minutes.public-copy", "Leave this empty to use the approved file")
-    await window.field("confirmed").locator("input").check()
+    await window.tick("confirmed")
     await window.picture("public-copy")
     await window.send()
     await expect(window.dialog).to_contain_text("The public copy has been saved")

@@ -1,15 +1,11 @@
 """A backup took the place of a newer record: the page says so, and an officer lets the body go on."""
 
-import pytest
-
 from bot.rules.facts.record import Channel
 from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import open_decision
 from tests.stories.steps import MESSAGES
 from tests.support.operating.restoring import act, find_cluster, hold
 from tests.support.stories.window import PICTURES
-
-pytestmark = pytest.mark.browser
 
 
 async def test_an_officer_lets_a_body_go_on_that_was_put_back_to_a_backup(demo, visit):
@@ -22,18 +18,18 @@ async def test_an_officer_lets_a_body_go_on_that_was_put_back_to_a_backup(demo, 
     await hold(store, missing=None)
     window = await visit("U0DENTAL")
     card = window.card(ref)
-    await card.locator('[data-action-id="vote.for"]').click()
+    await window.tap(card, "vote.for")
     await window.sees("Nothing was recorded.", "restored from a backup")
     await window.picture("restored-refused")
     await window.become("Carys Llewellyn")
     await window.go(MESSAGES)
     held = await window.sees("is paused")
     await window.picture("restored-asked")
-    await held.locator('[data-action-id="record.accept"]').click()
+    await window.tap(held, "record.accept")
     await window.fill(changed=("Boiler",), checked=("Yes, I have checked",))
     await window.send()
     await window.sees("can continue")
     await window.tap(await window.sees("Start this vote again?"), "restore.restart")
-    await (await window.sees("Check this decision")).locator('[data-action-id="restore.confirm"]').click()
-    await window.page.locator("[data-role=confirm]").click()
+    await window.tap((await window.sees("Check this decision")), "restore.confirm")
+    await window.confirm()
     await window.sees("no longer needs checking")

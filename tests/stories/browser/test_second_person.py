@@ -1,8 +1,5 @@
 """The Chair checks rules from an interview on the page, and reads those left to people during a meeting."""
 
-import pytest
-from playwright.async_api import expect
-
 from tests.stories.steps import MESSAGES
 from tests.support.services.bodies.interviewed import LEFT, hall, send
 from tests.support.stories.body_set_up import GENERAL
@@ -16,9 +13,8 @@ from tests.support.stories.hall import (
     make_runner,
     read_document,
 )
+from tests.support.stories.text_window import expect
 from tests.support.waiting import LoopLimit
-
-pytestmark = pytest.mark.browser
 
 
 async def _answer_examples(window, demo, judge):

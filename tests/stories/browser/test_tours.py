@@ -15,7 +15,6 @@ from storage.facts import Act, OfferState, SittingState
 from tests.stories.browser.visitor import SUBJECTS, Visitor
 from tests.support.databases import sqlite_url
 from tests.support.stories.workspace import open_workspace
-from tests.support.tiers import in_long_tier
 
 pytestmark = pytest.mark.browser
 
@@ -107,7 +106,8 @@ async def take_and_check(visitor, demo, title, expected=None):
     await demo.demo.bot.store.read(check_latest, SimpleNamespace(act=act))
 
 
-@pytest.mark.parametrize("title", [*TOURS][:1] + in_long_tier([*TOURS][1:]))
+@pytest.mark.parametrize("title", TOURS)
+@pytest.mark.long(of="test_after_the_first_steps_every_tour_can_be_taken_in_reverse_and_again")
 async def test_a_tour_leads_to_the_outcome_that_it_describes(visitor, demo, title):
     """CI takes every tour twice, in the last test of this file."""
     await take_and_check(visitor, demo, title)

@@ -1,14 +1,10 @@
 """An uploaded paper on the page: from the form to the pack, and then removed and erased."""
 
-import pytest
-from playwright.async_api import expect
-
 from tests.stories.steps import MESSAGES
 from tests.support.simulated import list_dms
+from tests.support.stories.text_window import expect
 from tests.support.stories.window import PICTURES
 from tests.support.writers.uploaded import make_word
-
-pytestmark = pytest.mark.browser
 
 
 def list_files(demo):
@@ -25,28 +21,34 @@ async def test_a_paper_is_uploaded_downloaded_removed_and_erased(demo, visit):
     PICTURES.mkdir(exist_ok=True)
     window = await visit("U0SECRETARY")
     await window.type("/quorate agenda")
+    await press("agenda.add-items", "Add items")
+    await window.fill(titles="\n".join(("Declarations of interest", *(f"Plot {number}" for number in range(20)))))
+    await window.send()
+    await window.fill(part_two=("None",))
+    await window.send()
     await press("agenda.add", "Add item")
     await window.fill(title="Staffing", confidential="It names staff")
     await window.send()
     await press("agenda.paper", "up to 10 MB")
-    await window.fill(item="Staffing", title="Winter rota")
-    file = {"name": "rota.docx", "mimeType": "application/octet-stream", "buffer": make_word()}
-    await window.field("file").locator("input").set_input_files([file])
+    await press("agenda.papers-page~later", "Staffing")
+    file = {"name": "Winter rota.docx", "mimeType": "application/octet-stream", "buffer": make_word()}
+    await window.upload(demo.slack.view("U0SECRETARY")["blocks"][-1]["block_id"], [file])
     await window.picture("paper-form")
     await window.send()
     await press("papers.show", "Winter rota")
     await window.picture("papers")
     for action in ("papers.get", "papers.pack", "papers.pack-both"):
         await press(action, "on its way")
-    await demo.until(lambda: len(list_files(demo)) >= 3, "three files")
+    await demo.until(lambda: len(list_files(demo)) >= 4, "four files")
     assert any(name.endswith("-confidential.docx") for name in list_files(demo))
-    await window.dialog.locator('[data-action-id="papers.remove"]').click()
-    await window.page.locator("[data-role=confirm]").click()
+    await window.tap(window.dialog, "papers.remove")
+    await window.confirm()
     await expect(window.dialog).to_contain_text("Paper removed")
-    await window.dialog.locator("[data-role=close]").click()
+    await window.back()
     await expect(window.dialog).not_to_contain_text("Paper removed")
     await window.close()
 
+    await demo.move(seconds=60, settle=True)  # A file that is still being sent would be recalled only later.
     await window.type("/quorate erase")
     await press("papers.erase", "Preview")
     await window.fill(paper="Winter rota")

@@ -2,12 +2,9 @@
 
 import asyncio
 
-import pytest
-
 from tests.stories.acts import MESSAGES, OPEN, Step, play
 from tests.support.waiting import LONG_TIMEOUT_SECONDS
 
-pytestmark = pytest.mark.browser
 SECRETARY, LEAD = "Mair Hopkin", "Carys Llewellyn"
 RULE = {"confirmed.words": "The landlord must agree.", "confirmed.applies": "Chair’s action"}
 DOCUMENT = {"part.1": "9. Consent\n9.1 Building work needs the prior consent of the landlord."}

@@ -125,7 +125,7 @@ async def test_a_member_calls_a_vote_on_what_the_plan_agreed(demo, visit):
     assert "quorate" not in card["text"]
     window = await visit("U0GP", CHANNEL)
     await window.tap(await window.sees("Falls classes", "Any member can call a vote"), "plan.call-vote")
-    await window.page.locator("dialog[open]").get_by_role("button", name="Call a vote").click()
+    await window.confirm("Call a vote")
     await demo.said("has called a vote on this proposal")
     await demo.answer("U0DENTAL", "A vote has been called", "vote.for")
     card = await demo.said("1 of 12 has voted. Needs 9 in favour")

@@ -149,3 +149,42 @@ async def test_a_confidential_vote_outlasts_her_return(demo):
     await demo.move(to=(vote.closes_at + timedelta(minutes=1)).isoformat())
     await demo.answer_in_confidence(SIGNATORY, TITLE, "signature.sign")
     assert (await read_store(demo, lambda tx: tx.signature(vote.id))).signed
+
+
+async def test_her_deputy_hears_that_spending_is_signed_and_everyone_is_told_when_it_is_rescinded(demo):
+    await fall_ill_with_a_deputy(demo)
+    absent, holder = MEMBERS[-1], MEMBERS[0]
+    await follow(demo, "home > decision.new > decision.urgent-vote", DEPUTY)
+    assert not (await submit(demo, DEPUTY, **{**FRIDGE, "amount": "6000"}, hours="3")).errors
+    vote = await find_decision(demo, TITLE)
+    name = await read_store(demo, lambda tx: tx.person(absent).name)
+    await demo.answer(absent, TITLE, "away.open")
+    await demo.ask_proxy(absent, holder, "free")
+    await demo.answer(holder, "proxy", "proxy.accept")
+    await demo.answer(holder, f"Proxy vote for {name}", "proxyvote.for")
+    await tap(demo, vote, "vote.for", DEPUTY, *MEMBERS[:-1])
+    await close_and_sign(demo, vote)
+    assert "Spending can start" in shown(await demo.told(DEPUTY, "signed"))
+
+    await demo.slack.command(DEPUTY, CHANNEL, f"/quorate explain {vote.ref}")
+    await demo.slack.press_view(DEPUTY, "decision.rescind")
+    assert not (await submit(demo, DEPUTY)).errors
+    rescission = await find_decision(demo, f"Rescind: {TITLE}")
+    await tap(demo, rescission, "vote.for", DEPUTY, *MEMBERS)
+    members = await read_store(demo, lambda tx: list(tx.holders(vote.body).values()))
+    readers = (*members, DEPUTY, SECRETARY, SIGNATORY)
+    earlier = {reader: {message["ts"] for message in list_dms(demo.slack, reader)} for reader in readers}
+    await demo.move(to=(rescission.closes_at + timedelta(minutes=1)).isoformat())
+    assert len(set(readers)) == 15
+    for reader in readers:
+        stop = await demo.told(reader, "Stop: decision rescinded: Replacement vaccine fridge, £6,000")
+        assert stop["ts"] not in earlier[reader]
+    assert "Do not spend." in shown(await demo.said("Stop: decision rescinded: Replacement vaccine fridge, £6,000"))
+
+    meeting = await read_store(demo, lambda tx: tx.meetings(vote.body, after=tx.now())[0])
+    await demo.move(to=meeting.held_at.isoformat())
+    chair = Console(demo.slack, DEPUTY, CHANNEL)
+    await chair.start("Ffion", "gp", "pharmacy", "optometry", "nursing", "ahp", "medicines")
+    await chair.open_business()
+    await chair.go_to("Rescind")
+    assert "The rescinded decision stays stopped" in str(chair.field("ratification"))

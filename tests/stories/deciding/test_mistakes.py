@@ -82,13 +82,13 @@ async def test_a_corrected_question_is_one_new_message_so_that_members_notice_it
 
 async def test_each_member_gets_one_new_card_for_a_corrected_confidential_decision(workspace):
     await opens(workspace, CHANNEL, confidential="It names staff.")
-    asked = await workspace.told("U0GP", f"Confidential vote: cluster-{YEAR}-2")
+    asked = await workspace.told("U0GP", f"Confidential: It names staff · cluster-{YEAR}-2")
     before = len(list_dms(workspace.slack, "U0GP"))
     await workspace.slack.press("U0LEAD", CHANNEL, (await card_of(workspace, 2))["ts"], "decision.needed")
     await workspace.slack.press_view("U0LEAD", "decision.change")
     await workspace.slack.press_view("U0LEAD", "decision.correct")
     await workspace.fill_in("U0LEAD", text="That we open a clinic in May.")
-    corrected = await workspace.told("U0GP", f"Confidential vote: cluster-{YEAR}-3")
+    corrected = await workspace.told("U0GP", f"Confidential: It names staff · cluster-{YEAR}-3")
     assert corrected["ts"] != asked["ts"]
     assert "That we open a clinic in May." in await workspace.open_message("U0GP", corrected)
     await card_of(workspace, 3)

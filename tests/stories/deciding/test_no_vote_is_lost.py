@@ -98,7 +98,6 @@ class Cluster:
         assert f"@{self.members[ON_LEAVE]} voted by proxy" in minutes
         assert f"@{self.deputy} (deputy for @{self.members[ON_LEAVE]})" in minutes
         assert "£6,000 \N{EN DASH} Carried\n" in minutes
-        assert "Cluster fund: £14,000 left." in minutes
         await self.type(self.secretary, "budgets")
         await self.workspace.shown_privately(self.secretary, "Cluster fund: £14,000 left of £20,000", self.channel)
         assert (await read_store(self.workspace, lambda tx: verify(tx, VerifyQuery(act=tx.act)))).problems == ()

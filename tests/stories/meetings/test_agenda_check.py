@@ -5,7 +5,7 @@ import pytest
 from tests.stories.meetings.helpers.agenda_check import find_row, paste
 from tests.stories.meetings.helpers.long_agenda import open_screen
 from tests.support.outside.rendering import show
-from tests.support.stories.agenda_check import is_agenda_check, read_outline
+from tests.support.stories.agenda_check import is_agenda_check, name_closed_items, read_outline
 from tests.support.stories.console import Console
 from tests.support.stories.meetings.running import CHANNEL, LEAD, SECRETARY, THERE, called, day, workspace
 
@@ -65,7 +65,7 @@ async def test_a_line_that_is_put_under_a_confidential_part_is_shown_in_part_two
     agenda = "1. Declarations of interest\n2. Staff\n2.1 Appeal\n2.2 Letter\n2.3 Rota"
     await screen.submit(kind="additional", date=day(workspace, 10), time="14:00", matters=agenda)
     await screen.choose("part_two", ["2.1 Appeal"])
-    await screen.submit(part_two_reason="Personal", **{"to-nested": ["2.2 Letter"]})
+    await screen.submit(**name_closed_items(screen.view), **{"to-nested": ["2.2 Letter"]})
     assert read_outline(screen.view)[-2:] == ["- 2.1 Appeal", "- - 2.2 Letter"]
     await screen.submit()
     await workspace.said("Additional meeting on ")

@@ -2,22 +2,24 @@
 
 import json
 
+from bot.views.components.blocks import button
 from tests.stories.meetings.helpers.edit_agenda import choose, find_row, list_choices, list_rows, open_editor
 from tests.support.stories.agenda_check import submit_and_accept
+from tests.support.stories.console import Console
 from tests.support.stories.meetings.running import CHANNEL, GP, LEAD, MANAGER, SECRETARY, called, words, workspace
 from tests.support.views.reading import controls
 
 __all__ = ["workspace"]
 
 
-async def send_and_agree(workspace):
+async def send_and_agree(workspace, headline="Agenda agreed"):
     await workspace.slack.press_view(SECRETARY, "agenda.send")
     shown = words(workspace.slack.view(SECRETARY))
     assert "Sent for agreement" in shown
     assert not any(text in shown for text in ("Not sent yet", "agenda.send"))
     for person in (LEAD, MANAGER):
         await workspace.answer(person, "Agree the agenda", "agenda.agree")
-    await workspace.said("Agenda agreed")
+    await workspace.said(headline)
 
 
 async def test_an_agenda_is_built_and_sent_from_one_screen(workspace):
@@ -28,9 +30,8 @@ async def test_an_agenda_is_built_and_sent_from_one_screen(workspace):
     assert list(list_choices(workspace, "Declarations")) == ["Edit", "Move up", "Move down"]
     await workspace.slack.press_view(SECRETARY, "agenda.add-items")
     await submit_and_accept(workspace.slack, SECRETARY, {"titles": "Contract dispute\nParking"})
-    assert '"Part I"' not in json.dumps(workspace.slack.view(SECRETARY))
+    assert "Part II (confidential)" not in json.dumps(workspace.slack.view(SECRETARY))
     await choose(workspace, "Contract dispute", "Move to Part II", {"reason": "Commercially sensitive"})
-    assert '"Part I"' in json.dumps(workspace.slack.view(SECRETARY))
     await choose(workspace, "Parking", "Remove", {})
     await choose(workspace, "Flu clinics", "Move up")
     paper = "Rota: https://files.example/rota"
@@ -43,11 +44,11 @@ async def test_an_agenda_is_built_and_sent_from_one_screen(workspace):
     assert [row.split(". ", 1)[1].split("*")[0] for row in rows[-4:]] == [
         "Flu jabs",
         "Winter pressures",
-        "Any other business",
         "Contract dispute",
+        "Any other business",
     ]
-    assert rows[-1] == f"*{len(rows)}. Contract dispute*\nCommercially sensitive"
-    await send_and_agree(workspace)
+    assert rows[-2] == f"*{len(rows) - 1}. Contract dispute*\nPart II (confidential)\nCommercially sensitive"
+    await send_and_agree(workspace, "Agenda and papers")
     await workspace.slack.command(GP, CHANNEL, "/quorate agenda")
     page = json.dumps(workspace.slack.view(GP))
     assert all(text in page for text in ("Part II (confidential)", "20 min", "agenda.add"))
@@ -61,7 +62,7 @@ async def test_an_item_that_moves_to_part_two_leaves_every_agenda_that_was_poste
     await submit_and_accept(workspace.slack, SECRETARY, {"titles": "Contract dispute"})
     await send_and_agree(workspace)
     await choose(workspace, "Flu clinics", "Move up")
-    await workspace.slack.press_view(SECRETARY, "agenda.papers-out")
+    await workspace.slack.press_view(SECRETARY, "agenda.send")
     for title in ("Agenda updated", "Agenda updated"):
         await choose(workspace, "Winter pressures", "Move up")
         await workspace.slack.press_view(SECRETARY, "agenda.send")
@@ -92,8 +93,8 @@ async def test_each_reader_has_a_few_buttons_with_their_next_step_first(workspac
     for person in (SECRETARY, LEAD, GP):
         await workspace.slack.command(person, CHANNEL, "/quorate agenda")
         assert "No paper" not in words(workspace.slack.view(person))
-    assert list_buttons(workspace, SECRETARY) == ["Send agenda", "Add items", "Add paper"]
-    assert list_buttons(workspace, LEAD) == ["Agree agenda", "Add items", "Add paper"]
+    assert list_buttons(workspace, SECRETARY) == ["Send agenda", "Add items", "Add papers"]
+    assert list_buttons(workspace, LEAD) == ["Agree agenda", "Add items", "Add papers"]
     assert list_buttons(workspace, GP) == ["Nothing to declare", "Add item", "I’m away", "Download"]
 
 
@@ -103,6 +104,7 @@ async def test_adding_a_paper_leads_back_to_the_same_screen(workspace):
     await workspace.slack.press_view(SECRETARY, "agenda.send")
     item = list_choices(workspace, "Flu")["Edit"].partition("|")[2]
     await workspace.slack.press_view(SECRETARY, "agenda.paper")
+    await workspace.slack.press_view(SECRETARY, "agenda.paper-link")
     await workspace.slack.submit(SECRETARY, {"item": item, "title": "Rota", "link": "https://files.example/rota"})
     assert all(text in words(workspace.slack.view(SECRETARY)) for text in ("Paper added", "Awaiting agreement"))
     assert "Edit" in list_choices(workspace, "Flu")
@@ -114,3 +116,14 @@ async def test_marking_an_open_item_confidential_needs_a_reason(workspace):
     item = list_choices(workspace, "Flu")["Edit"].partition("|")[2]
     await workspace.slack.press_view(SECRETARY, "agenda.confidential")
     assert list((await workspace.slack.submit(SECRETARY, {"item": item})).errors) == ["reason"]
+
+
+async def test_an_earlier_releases_button_for_sending_papers_sends_an_update(workspace):
+    await called(workspace)
+    await open_editor(workspace)
+    await send_and_agree(workspace)
+    await choose(workspace, "Flu clinics", "Edit", {"papers": "Rota: https://files.example/rota"})
+    screen = Console(workspace.slack, SECRETARY, CHANNEL)
+    screen.show_earlier_page(button("agenda.papers-out", "Send papers", screen.view["private_metadata"]))
+    await screen.press("agenda.papers-out")
+    assert "files.example/rota" in json.dumps(await workspace.said("Agenda and papers"))

@@ -47,6 +47,13 @@ async def prepare_agenda(workspace):
     assert all(sum(line in text for text in pages) == 1 for line in LINES)
     assert LINES[-1] in show(page.view).text
     await page.press("agenda.paper")
+    fields = []
+    for _ in range(5):
+        fields += [block["label"]["text"] for block in page.view["blocks"] if block["type"] == "input"]
+        await page.press("agenda.papers-page~later")
+    fields += [block["label"]["text"] for block in page.view["blocks"] if block["type"] == "input"]
+    assert all(sum(field.startswith(line[:30]) for field in fields) == 1 for line in LINES)
+    await page.press("agenda.paper-link")
     assert offers_last_item(page, "item")
     await page.submit(item=LAST, title="Plan", link="https://files.example/plan")
 
@@ -61,7 +68,7 @@ async def prepare_agenda(workspace):
     await editor.press("agenda.send")
     for person in (LEAD, MANAGER):
         await workspace.answer(person, "Agree the agenda", "agenda.agree")
-    assert LINES[0] in shown(await workspace.said("Agenda agreed"))
+    assert LINES[0] in shown(await workspace.said("Agenda and papers"))
 
 
 async def test_every_screen_takes_the_longest_agenda(workspace):

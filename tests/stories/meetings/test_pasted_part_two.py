@@ -6,8 +6,9 @@ from bot.services.checks.permissions import Role
 from tests.stories.meetings.helpers.agenda_check import answer_declarations, find_row, paste
 from tests.stories.meetings.helpers.long_agenda import open_screen
 from tests.support.simulated import list_dms
-from tests.support.stories.agenda_check import is_agenda_check, read_outline
+from tests.support.stories.agenda_check import is_agenda_check, name_closed_items, read_outline
 from tests.support.stories.meetings.running import CHANNEL, GP, LEAD, SECRETARY, called, day, workspace
+from tests.support.stories.workspace import shown
 from tests.write_ups.meetings.secretary import Secretary
 from tests.write_ups.models import start
 
@@ -28,8 +29,18 @@ async def call(workspace, user=LEAD, matters=AGENDA, **notice):
     return screen
 
 
+async def close(screen, line, **values):
+    await screen.choose("part_two", [line])
+    await screen.submit(**name_closed_items(screen.view), **values)
+
+
+def list_rows(screen, *, is_closed):
+    rows = (block["text"]["text"] for block in screen.view["blocks"] if "accessory" in block)
+    return "\n".join(row for row in rows if ("Part II (confidential)" in row) is is_closed)
+
+
 def assert_part_two(screen, *titles):
-    public, _, confidential = screen.text.partition("Part II (confidential)")
+    public, confidential = list_rows(screen, is_closed=False), list_rows(screen, is_closed=True)
     assert "Roof" in public
     assert not any(title in public for title in titles)
     assert tuple(sorted(titles, key=confidential.index)) == titles
@@ -40,11 +51,13 @@ async def test_the_notice_of_a_called_or_drafted_meeting_leaves_out_part_two(wor
     screen = await call(workspace, user)
     assert not screen.field("part_two")["optional"]
     assert "initial_options" not in screen.field("part_two")["element"]
-    assert "Give a reason" in await screen.try_submit(part_two=["In camera"])
-    await screen.submit(part_two_reason="Personal")
+    await screen.choose("part_two", ["In camera"])
+    assert "Enter what everyone sees" in await screen.try_submit()
+    await screen.submit(**name_closed_items(screen.view))
     if user == SECRETARY:
-        await workspace.told_in_confidence(SECRETARY, "Grievance", "meeting.withdraw-draft")
-        await workspace.answer_in_confidence(LEAD, "Grievance", "meeting.call-draft")
+        for person in (SECRETARY, LEAD):
+            assert "Roof" in shown(await workspace.told(person, "Confidential items are not shown here."))
+        await workspace.answer(LEAD, "Roof", "meeting.call-draft")
         assert not any("Grievance" in str(list_dms(workspace.slack, person)) for person in (LEAD, SECRETARY))
     await workspace.said("Roof")
     own_copy = await workspace.told(GP, "Roof")
@@ -57,7 +70,7 @@ async def test_the_notice_of_a_called_or_drafted_meeting_leaves_out_part_two(wor
 async def test_a_past_meeting_is_asked_about_too(workspace):
     await workspace.move(seconds=3 * 24 * 3600)
     screen = await call(workspace, SECRETARY, notice_date=day(workspace, -20), notice_time="09:00")
-    await screen.submit(part_two=["In camera"], part_two_reason="Personal")
+    await close(screen, "In camera")
     assert_part_two(screen, *SECRETS)
 
 
@@ -82,7 +95,7 @@ async def test_a_choice_that_is_submitted_before_it_is_shown_is_shown_instead(wo
 
 async def test_making_an_item_of_a_confidential_part_shows_that_it_would_be_public(workspace):
     screen = await call(workspace)
-    await screen.submit(part_two=["Lease"], part_two_reason="Personal", **{"to-item": ["Arrears"]})
+    await close(screen, "Lease", **{"to-item": ["Arrears"]})
     assert read_outline(screen.view)[-4:] == ["Arrears", "4. AOB", "Part II (confidential)", "3. Lease"]
 
 
@@ -109,18 +122,19 @@ async def test_pasting_again_moves_existing_items_but_not_the_declarations(works
     await called(workspace, matters="1. Premises\n1.1 Roof\n1.2 Boiler\n2. Caretaker")
     screen = await paste(workspace, f"{AGENDA}\n5. Declarations of interest")
     await screen.choose(find_row(screen, "Premises"), "3. Lease")
-    await screen.submit(part_two=["In camera"], part_two_reason="Personal")
+    await close(screen, "In camera")
     assert_part_two(screen, *SECRETS)
     assert_part_two(screen, "Lease", "Boiler", "AOB")
-    assert screen.text.index("Declarations") < screen.text.index("Part II (confidential)")
+    assert "Declarations" in list_rows(screen, is_closed=False)
 
 
 async def test_an_agenda_setter_can_add_to_part_two_but_not_move_the_item_of_another(workspace, monkeypatch):
     await called(workspace)
     monkeypatch.setattr("bot.services.meetings.agenda_check.roles_at", lambda *_: frozenset({Role.AGENDA_SETTER}))
     screen = await paste(workspace, "Roof\nFlu clinics\nGrievance")
-    assert "Only the person who added" in await screen.try_submit(part_two=["Flu clinics"], part_two_reason="Personal")
-    await screen.submit(part_two=["Grievance"])
+    await screen.choose("part_two", ["Flu clinics"])
+    assert "Only the person who added" in await screen.try_submit(**name_closed_items(screen.view))
+    await close(screen, "Grievance")
     assert_part_two(screen, "Grievance")
 
 
@@ -131,10 +145,11 @@ async def test_the_answer_survives_turning_the_page(workspace):
     await screen.press("agenda.check-later")
     await screen.choose("part_two", ["Grievance"])
     assert "Page 2 of" in screen.text
-    await screen.choose("part_two_reason", "Personal")
+    (title,) = name_closed_items(screen.view)
+    await screen.choose(title, "Personal")
     await screen.press("agenda.check-earlier")
     assert screen.field("part_two")["element"]["initial_options"][0]["text"]["text"] == "2. Grievance"
-    assert screen.field("part_two_reason")["element"]["initial_value"] == "Personal"
+    assert screen.field(title)["element"]["initial_value"] == "Personal"
 
 
 async def test_a_draft_from_an_earlier_release_is_asked_about_before_it_is_called(workspace, monkeypatch):
@@ -164,20 +179,28 @@ async def test_moving_an_item_to_part_two_shows_where_that_stops_and_can_cover_m
     assert screen.text.index("letter") < screen.text.index("Stops before: 5 Hall")
     await screen.submit()
     assert_part_two(screen, "Planning", "To object", "Church Row", "letter")
-    assert "Hall" in screen.text.partition("Part II (confidential)")[0]
+    assert "Hall" in list_rows(screen, is_closed=False)
 
 
 @pytest.mark.parametrize(
     ("matters", "chosen", "public"),
     [
-        ("1. Staff|a) Roof|2. Roof", "Staff", "2. Roof"),
-        ("1. Staff|a) Report|b) Costs|2. Roof|a) Report|b) Costs", "Staff", "2. Roof|a) Report|b) Costs"),
-        ("1. Roof|2. Hall|In camera|1. Roof|2. Lease", "In camera", "1. Roof|2. Hall"),
+        ("1. Staff|a) Roof|2. Roof", "Staff", "1. Personal (Part II)|2. Roof"),
+        (
+            "1. Staff|a) Report|b) Costs|2. Roof|a) Report|b) Costs",
+            "Staff",
+            "1. Personal (Part II)|2. Roof|a) Report|b) Costs",
+        ),
+        (
+            "1. Roof|2. Hall|In camera|1. Roof|2. Lease",
+            "In camera",
+            "1. Roof|2. Hall|Personal (Part II)|Personal (Part II)|Personal (Part II)",
+        ),
     ],
 )
 async def test_the_notice_keeps_a_public_line_whose_title_is_in_part_two_as_well(workspace, matters, chosen, public):
     screen = await call(workspace, matters=matters.replace("|", "\n"))
-    await screen.submit(part_two=[chosen], part_two_reason="Personal")
+    await close(screen, chosen)
     notice = await workspace.said("Additional meeting on ")
     assert notice["text"].partition("For discussion\n")[2].splitlines() == public.split("|")
 
@@ -185,7 +208,7 @@ async def test_the_notice_keeps_a_public_line_whose_title_is_in_part_two_as_well
 async def test_an_owner_from_outside_the_committee_reads_only_their_own_action(workspace):
     await workspace.move(seconds=3 * 24 * 3600)
     screen = await call(workspace, SECRETARY, notice_date=day(workspace, -20), notice_time="09:00")
-    await screen.submit(part_two=["In camera"], part_two_reason="Personal")
+    await close(screen, "In camera")
     screen = Secretary(workspace.slack, SECRETARY, CHANNEL)
     screen.uses_agenda = True
     await workspace.slack.dismiss(SECRETARY)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.stories.meetings.helpers.agenda_check import find_row, paste
+from tests.stories.meetings.helpers.agenda_check import paste
 from tests.stories.meetings.helpers.long_agenda import open_screen
 from tests.support.stories.meetings.running import LEAD, workspace
 
@@ -17,7 +17,7 @@ async def test_chairs_actions_share_a_line_that_needs_no_motion_of_its_own(works
         await form.submit(title=title, text=text, amount="900", reason="Needed now")
         await form.submit()
     check = await paste(workspace, f"1. Declarations of interest\n2. Urgent decisions\n{other_part}3. Estates")
-    await check.submit(**{find_row(check, title): "2. Urgent" for title in ACTIONS})
+    await check.submit(decisions="2. Urgent")
     await workspace.move(to="2026-12-17T14:00:00+00:00")
     screen = await open_screen(workspace, LEAD, "/quorate run")
     await screen.start()

@@ -1,6 +1,5 @@
 """A year of six meetings and four votes between them: how many messages it brings, and that each has its use."""
 
-import re
 from collections import Counter
 from datetime import date, datetime, timedelta
 from unittest.mock import patch
@@ -11,6 +10,7 @@ import pytest
 from bot.delivery import rate_limits
 from tests.clauses.cluster.held import NINE, seats
 from tests.clauses.room import Room
+from tests.stories.over_time.helpers.digests import ENTRY, list_reminders_of_past_meetings
 from tests.stories.over_time.not_held import mark_meetings_not_held
 from tests.support.simulated import list_dms
 from tests.support.stories.workspace import open_prepared_workspace, shown
@@ -23,8 +23,6 @@ VOTES = tuple(date(2027, month, 8) for month in (2, 4, 6, 8))
 DEMO_MEETINGS = 4
 NOT_HELD_BY = VOTES[0] + timedelta(days=8)
 """The day on which the secretary marks the last of the demo's own meetings as not held."""
-PREPARATION = {"papers", "agenda", "call-for-items", "declarations", "apologies-cover", "chair-cover", "stand-down"}
-ENTRY = re.compile(r"(\S+): (\S+) for the \w+, due (\d{4}-\d\d-\d\d)")
 
 
 class DatedRoom(Room):
@@ -89,30 +87,6 @@ async def read_timeline(room):
         return [line for line in (await response.json())["lines"] if line["what"] == "message"]
 
 
-def list_reminders_of_past_meetings(lines):
-    """Return the digest entries that still raise a meeting's preparation, or its start, once it is over.
-
-    The demo's own meetings are not held, so they are rightly chased under the key "begin" until the secretary says so.
-    """
-    entries = [(line["at"], entry) for line in lines if line["kind"] == "digest" for entry in line["why"]["duties"]]
-    assert len({at[:7] for at, _ in entries}) > len(MEETINGS), "the digests are dated"
-    parsed = [(date.fromisoformat(at[:10]), *ENTRY.match(entry).groups()) for at, entry in entries]
-    cluster = [(day, name, date.fromisoformat(due)) for day, body, name, due in parsed if body == "cluster"]
-    assert {name for _, name, _ in cluster} >= {"papers", "call-for-items"}, "the reminders that the terms set"
-    late = [(day, name) for day, _, name, due in parsed if name == "items-asked" and day.isoformat() > due]
-    late += [(day, name) for day, name, due in cluster if name == "begin" and due in MEETINGS and day > due]
-    late += [
-        (day, name)
-        for day, _, name, due in parsed
-        if name == "begin" and due not in map(str, MEETINGS) and day > NOT_HELD_BY
-    ]
-    return late + [
-        (day, name)
-        for day, name, due in cluster
-        if name in PREPARATION and any(due <= meeting < day for meeting in MEETINGS)
-    ]
-
-
 def count_about_not_held(lines, who):
     """Count the two messages that each of the demo's meetings adds: the next day's chase, and that it was not held."""
 
@@ -128,6 +102,9 @@ def count_about_not_held(lines, who):
     return notices + chases
 
 
+@pytest.mark.long(
+    of="tests/stories/over_time/test_message_counts.py::test_three_months_send_few_messages_and_every_request_arrives"
+)
 async def test_nobody_gets_more_messages_a_year_than_they_can_read(room):
     """A member, the Lead and the secretary, who does this for two other bodies as well."""
     for day in sorted((*MEETINGS, *VOTES)):
@@ -141,7 +118,7 @@ async def test_nobody_gets_more_messages_a_year_than_they_can_read(room):
         kinds[kind] >= len(MEETINGS) for kind in ("meeting-notice", "agenda", "meeting-tomorrow", "minutes-draft")
     )
     assert kinds["reminder"] >= len(VOTES)
-    assert list_reminders_of_past_meetings(lines) == []
+    assert list_reminders_of_past_meetings(lines, MEETINGS, NOT_HELD_BY) == []
     totals = {who: told.total() - count_about_not_held(lines, who) for who, told in heard.items()}
     many = {who: f"{total} {heard[who].most_common(12)}" for who, total in totals.items() if total > MAX_MESSAGES[who]}
     assert not many, "\n".join(f"{who}: {told}" for who, told in many.items())

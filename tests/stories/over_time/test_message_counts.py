@@ -7,15 +7,17 @@ out. The officers leave their routine tasks undone. The dentist takes part by em
 
 import asyncio
 from collections import Counter
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 from typing import Any
 from unittest.mock import patch
 
 from bot.delivery.outbox import Delivery
 from bot.demo.app import Demo
+from bot.demo.simulator.frontend import timeline
 from tests.simulation.checked_steps import CheckedSteps, open_checked_workspace
 from tests.simulation.repeatable import run_repeatably
+from tests.stories.over_time.helpers.digests import list_reminders_of_past_meetings
 from tests.support.stories.console import Console
 from tests.support.stories.one_status import LEAD, SECRETARY, SIGNATORY
 from tests.support.stories.workspace import CHANNEL, shown
@@ -32,6 +34,9 @@ def at(month: int, day: int, hour: int) -> datetime:
     return datetime(YEAR + (month < 11), month, day, hour, 5, tzinfo=UTC)
 
 
+PAPER = "Report: https://files.example/report"
+
+
 class Quarter:
     """Plays the cluster's business. No screen is checked, which keeps it quick."""
 
@@ -39,6 +44,7 @@ class Quarter:
         self.steps, self.slack = steps, steps.slack
         self.month: dict[str, Counter[str]] = {}
         """The messages from 18 January to 18 February, which has one vote and one meeting."""
+        self.meetings: list[date] = []
 
     async def settle(self) -> None:
         await self.steps.settle()
@@ -88,14 +94,12 @@ class Quarter:
 
     async def send_agenda(self, items: tuple[str, ...]) -> None:
         for title in items:
-            await (await self.type(SECRETARY, "/quorate agenda")).fill_in("agenda.add", title=title)
+            await (await self.type(SECRETARY, "/quorate agenda")).fill_in("agenda.add", title=title, papers=PAPER)
         screen = await self.type(SECRETARY, "/quorate agenda")
         await screen.press("agenda.send")
         await self.settle()
         for person in (LEAD, "U0DEVELOPMENTMANAGER"):
             await self.press(person, "agenda.agree")
-        await self.type(SECRETARY, "/quorate agenda")
-        await screen.press("agenda.papers-out")
         await self.settle()
 
     async def meet(self, items: tuple[str, ...]) -> None:
@@ -150,6 +154,7 @@ class Quarter:
         await self.send_agenda(items)
         await self.go_to(start)
         await self.meet(items)
+        self.meetings.append(start.date())
 
     def count_messages(self, to: str) -> Counter[str]:
         """Count the messages to a person or the channel by the kind that each had on arrival."""
@@ -177,7 +182,7 @@ async def render_unless_edit(delivery: Delivery, message: Any, *given: Any, rend
     return None if message.redraw else await render(delivery, message, *given)
 
 
-async def play_and_count(folder: Path) -> tuple[dict[str, Counter[str]], dict[str, Counter[str]]]:
+async def play_and_count(folder: Path) -> tuple[dict[str, Counter[str]], Quarter]:
     with (
         patch.object(Demo, "_read_story", read_cluster_alone),
         patch.object(Delivery, "_render", render_unless_edit),
@@ -187,11 +192,13 @@ async def play_and_count(folder: Path) -> tuple[dict[str, Counter[str]], dict[st
             await quarter.play()
             readers = (PROMPT, LATE, LEAD, SECRETARY, SIGNATORY, CHANNEL)
             counts = {reader: quarter.count_messages(reader) for reader in readers}
-            return {EMAIL: quarter.count_emails(), **counts}, quarter.month
+            return {EMAIL: quarter.count_emails(), **counts}, quarter
 
 
 def test_three_months_send_few_messages_and_every_request_arrives(tmp_path):
-    counts, month = run_repeatably(0, play_and_count(tmp_path))
+    counts, quarter = run_repeatably(0, play_and_count(tmp_path))
+    month, lines = quarter.month, [line for line in timeline.lines(quarter.slack.stage) if line["what"] == "message"]
+    assert list_reminders_of_past_meetings(lines, quarter.meetings) == []
     for reader, most in ((PROMPT, 5), (LEAD, 11), (SECRETARY, 10)):
         assert 0 < month[reader].total() <= most, (reader, month[reader])
     for reader, most in ((PROMPT, 12), (LATE, 13), (LEAD, 29), (SECRETARY, 18), (EMAIL, 22)):

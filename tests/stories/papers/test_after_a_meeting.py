@@ -12,6 +12,7 @@ from bot.services.checks.visibility import Readers
 from bot.text import words
 from bot.views.papers.downloads import drawn
 from storage.facts import Act
+from tests.clauses.room import Room
 from tests.stories.meetings.helpers.edit_agenda import choose, open_editor
 from tests.support.simulated import list_dms
 from tests.support.stories.meetings.running import GUEST, SECRETARY, called, console, workspace
@@ -87,6 +88,32 @@ async def test_part_two_of_past_minutes_can_be_downloaded_and_the_list_keeps_to_
     assert "The locum has resigned." in [paragraph.text for paragraph in docx.Document(io.BytesIO(data)).paragraphs]
 
 
+async def test_part_one_of_the_decision_log_is_fit_to_forward(workspace, secretary):
+    room = Room(workspace, CHANNEL, workspace.demo.clock.now())
+    await room.types("LEAD", "/quorate open")
+    await room.taps("LEAD", "open.more")
+    await room.console("LEAD").submit(title="Zebra", text="That Zebra is paid.", amount="7,777", confidential="Staff")
+    files = {}
+    for ending, answer in (
+        ("decisions-confidential.json", {}),
+        ("decisions-part-1.json", {"log-parts": "Part I only"}),
+    ):
+        await workspace.slack.command(SECRETARY, CHANNEL, "/quorate file decisions")
+        await secretary.submit(form="json", **answer)
+
+        def find_file(ending=ending):
+            sent = (file for message in list_dms(workspace.slack, SECRETARY) for file in message.get("files") or ())
+            return next((file for file in sent if file["name"].endswith(ending)), None)
+
+        files[bool(answer)] = workspace.slack.stage.files[
+            (await workspace.until(find_file, ending))["id"]
+        ].data.decode()
+    for secret in ("Zebra", "7777"):
+        assert secret in files[False]
+        assert secret not in files[True]
+    assert "A confidential matter" in files[True]
+
+
 async def test_the_minutes_do_not_mistake_who_deputised_or_who_took_them(workspace, secretary):
     store = workspace.demo.bot.store
     body = next(body for body in await store.bodies() if body.channel == CHANNEL)
@@ -101,5 +128,5 @@ async def test_the_minutes_do_not_mistake_who_deputised_or_who_took_them(workspa
     assert "Minutes taken by" not in english
 
     await workspace.slack.command(SECRETARY, CHANNEL, "/quorate minutes")
-    assert "Actions" in secretary.text
+    assert "Actions" not in secretary.text.splitlines(), "There are none"
     assert "Approval" not in secretary.text.splitlines(), "Slack has no lines to sign on"

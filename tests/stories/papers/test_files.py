@@ -21,6 +21,7 @@ async def _fetched(address):
         return answer.status, await answer.read()
 
 
+@pytest.mark.browser
 async def test_an_agenda_comes_as_a_file_in_two_taps_and_a_register_as_a_workbook(demo, visit):
     window = await visit()
     await window.type("/quorate agenda")
@@ -47,7 +48,7 @@ async def test_an_agenda_comes_as_a_file_in_two_taps_and_a_register_as_a_workboo
     await expect(message.locator(".files a")).to_have_count(2)
 
 
-@pytest.mark.parametrize("code", ["missing_scope", "file_uploads_disabled"])
+@pytest.mark.parametrize("code", ["missing_scope", "file_upload_quota_exceeded", "unknown_subtype"])
 async def test_where_slack_takes_no_files_an_address_leads_to_it_for_a_day(demo, code):
     demo.slack.weather.add(method="files.getUploadURLExternal", kind="error", code=code)
     await demo.slack.command(PHARMACY, "C0CLUSTER", "/quorate file agenda")

@@ -3,7 +3,7 @@
 from bot.documents.writers.uploads import MAX_BYTES
 from bot.handlers.meetings import minutes
 from tests.support.simulated import list_dms
-from tests.support.stories.meetings.running import SECRETARY, workspace
+from tests.support.stories.meetings.running import SECRETARY, console, workspace
 from tests.support.stories.papers.own_minutes import WORD, hold_meeting, start_next_meeting, submit
 from tests.support.writers.uploaded import make_pdf
 
@@ -11,7 +11,9 @@ __all__ = ["workspace"]
 MEMBER = "U0PHARMACY"
 
 
-async def test_a_bad_file_is_explained_and_a_good_one_reaches_members_with_the_note(workspace, monkeypatch):
+async def test_a_bad_file_is_explained_and_a_good_one_reaches_members_with_a_button_for_the_note(
+    workspace, monkeypatch
+):
     monkeypatch.setattr(minutes, "WAIT_SECONDS", 30)
     slack = workspace.slack
     await hold_meeting(workspace)
@@ -32,8 +34,11 @@ async def test_a_bad_file_is_explained_and_a_good_one_reaches_members_with_the_n
     message = await workspace.until(
         lambda: next((m for m in list_dms(slack, MEMBER) if m.get("files")), None), "the files"
     )
-    original, note = message["files"]
+    (original,) = message["files"]
     assert (original["name"].endswith("-minutes-draft-1.docx"), slack.stage.files[original["id"]].data) == (True, WORD)
+    await workspace.answer(MEMBER, "Check the draft minutes", "minutes.note")
+    await workspace.until(lambda: len([m for m in list_dms(slack, MEMBER) if m.get("files")]) == 2, "the note")
+    (note,) = (file for m in list_dms(slack, MEMBER) for file in m.get("files", ()) if file != original)
     assert note["name"].endswith("-minutes-draft-1-note-of-decisions.pdf")
 
 
@@ -48,3 +53,14 @@ async def test_minutes_that_were_circulated_outside_quorate_are_uploaded_at_the_
     assert screen.options("minutes") == ["Approved as an accurate record", "Deferred"]
     await screen.submit(minutes="approved")
     await workspace.told(MEMBER, "Check the draft minutes")
+
+
+async def test_an_action_that_is_added_from_the_upload_form_is_in_the_first_draft(workspace, monkeypatch):
+    monkeypatch.setattr(minutes, "WAIT_SECONDS", 30)
+    await hold_meeting(workspace)
+    await workspace.answer(SECRETARY, "Check and send the draft minutes", "minutes.own")
+    screen = console(workspace, SECRETARY)
+    assert "Order the beds" in await screen.fill_in("meeting.action", words="Order the beds")
+    assert not (await submit(workspace, "minutes.docx", WORD)).errors
+    await workspace.answer(MEMBER, "Check the draft minutes", "minutes.show")
+    assert all(text in console(workspace, MEMBER).text for text in ("Draft 1", "Order the beds"))

@@ -6,7 +6,8 @@ import aiohttp
 import pytest
 
 from bot.handlers.meetings import papers
-from tests.support.simulated import list_dms
+from tests.support.simulated import hand_in, list_dms
+from tests.support.stories.console import Console
 from tests.support.stories.papers.uploaded_papers import MEMBER, SECRETARY, open_form, submit, wait_for
 from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
 from tests.support.writers.uploaded import make_filled_form, make_pdf, make_picture, make_word
@@ -88,3 +89,17 @@ async def test_the_private_link_serves_a_download_and_ends_when_the_paper_is_rem
         assert response.headers["X-Content-Type-Options"] == "nosniff"
         await slack.press_view(SECRETARY, "papers.remove")
         assert (await session.get(address)).status == 404
+
+
+async def test_one_form_names_a_damaged_file_and_keeps_the_others(workspace, monkeypatch):
+    monkeypatch.setattr(papers, "WAIT_SECONDS", 30)
+    screen = Console(workspace.slack, SECRETARY, CHANNEL)
+    await workspace.slack.close(SECRETARY)
+    await screen.press("agenda.paper")
+    assert "Choose a file for at least one item" in await screen.try_submit()
+    files = [hand_in(workspace.slack, *file) for file in (("Broken.docx", WORD[:200]), ("Rota.docx", WORD))]
+    await workspace.slack.submit(SECRETARY, {screen.view["blocks"][-1]["block_id"]: files})
+    assert ("1 paper added." in screen.text, "Broken.docx" in screen.text, "Rota" in screen.text) == (True, True, False)
+    await workspace.slack.command(MEMBER, CHANNEL, "/quorate agenda")
+    listed = await Console(workspace.slack, MEMBER, CHANNEL).press("papers.show")
+    assert ("Rota" in listed, "Broken" in listed) == (True, False)

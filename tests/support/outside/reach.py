@@ -34,6 +34,7 @@ PREPARED = {
     "mistake": ("decision.correct", "decision:opened"),
     "title": ("decision.change", "decision:retitled"),
     "vote-paper": ("decision.change", "decision:note-sent"),
+    "marking": ("decision.confidential", "decision:made-confidential"),
     "disclosure": ("decision.disclose", "decision:disclosed"),
     "reminding": ("vote.remind", "decision:reminded"),
     "confidence": ("agenda.confidential", "agenda:item-confidential"),

@@ -1,5 +1,6 @@
 """What people have in Slack: each outbox message as it was last rendered, so that a stale copy shows."""
 
+from bot.delivery.preferences import suppress_by_preference
 from bot.message_loading import load_message_data
 from bot.text import words
 from bot.views.messages import render
@@ -7,8 +8,15 @@ from tests.support.services.world import TEAM
 from tests.support.views.reading import buttons, read
 
 
+async def is_in_channel(_message):
+    return True
+
+
 class Inbox:
-    """Delivers the messages of some kinds, and discards the rest."""
+    """Delivers the messages of some kinds, as each reader's notification setting allows, and discards the rest.
+
+    Everyone is in the channel, so a member gets no copy of a result that is posted there.
+    """
 
     def __init__(self, world, *kinds):
         self.world, self.kinds, self.sent, self.parcels = world, kinds, {}, {}
@@ -19,6 +27,8 @@ class Inbox:
         while claimed := await store.claim(100, now, 60):
             for message in claimed:
                 if message.team == TEAM and message.kind in self.kinds:
+                    if await suppress_by_preference(store, message, is_in_channel):
+                        continue
                     about, _ = await load_message_data(store, message)
                     if shown := render(
                         message.kind, about, message.data, (words().at(now),), again=bool(message.sent_ts)

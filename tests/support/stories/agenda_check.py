@@ -2,7 +2,8 @@
 
 from itertools import takewhile
 
-from bot.services.meetings.agenda_check import KEEP
+from bot.services.meetings.agenda_check import PUBLIC_TITLE
+from bot.services.meetings.agenda_questions import KEEP
 from bot.views.meetings.agenda_check import START
 from storage.facts.proposals import PART_TWO, PUBLIC
 
@@ -29,6 +30,11 @@ def keep_public(view) -> dict[str, list[str]]:
     """Answer that no line is confidential, unless that question has an answer."""
     asked = (block for block in view["blocks"] if block.get("block_id", "").partition("~")[0] == PART_TWO)
     return {block["block_id"]: [PUBLIC] for block in asked if "initial_options" not in block["element"]}
+
+
+def name_closed_items(view, title="Personal") -> dict[str, str]:
+    """Give each confidential item that the check asks about this public title."""
+    return {block["block_id"]: title for block in view["blocks"] if block.get("block_id", "").startswith(PUBLIC_TITLE)}
 
 
 def keep_declarations(view) -> dict[str, str]:

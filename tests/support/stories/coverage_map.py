@@ -1,4 +1,4 @@
-"""Lists the actions that each browser story covers: `/command`, `button` or a submitted `form+`."""
+"""Lists the actions that each story covers: `/command`, `button` or a submitted `form+`."""
 
 _STORIES = {
     "test_each_short_command_opens_its_screen": """
@@ -9,11 +9,11 @@ _STORIES = {
         action.arising action.arising+ action.tick-all action.turn
     """,
     "test_every_act_around_a_meeting_is_done_on_the_page": """
-        agenda.paper agenda.paper+ agenda.papers-out abstain.ask abstain.ask+ /acting /actions /agenda /here /invite /meeting /minutes /run
+        agenda.paper agenda.paper-link agenda.paper+ abstain.ask abstain.ask+ /acting /actions /agenda /here /invite /meeting /minutes /run
         console.agenda console.agenda+ console.declare console.declare+
         console.change-interest console.change-interest+ meeting.mistake console.defer console.everyone
         console.hands console.others console.supporters meeting.run+ notes console.motion
-        action.done agenda.add agenda.add+ agenda.agree agenda.confidential agenda.confidential+ agenda.leave-out agenda.show call.date
+        action.done agenda.add agenda.add+ agenda.agree agenda.confidential agenda.confidential+ agenda.confidential-item agenda.leave-out agenda.show call.date
         alternate.not-sent item.conflict item.rule.speak mandate.accept meeting.acting meeting.acting+
         meeting.action meeting.action+ meeting.agree-stand-down meeting.apologies meeting.apologies+
         meeting.attendance meeting.come
@@ -24,7 +24,8 @@ _STORIES = {
         minutes.notes+ minutes.release minutes.send minutes.show minutes.code minutes.witness return.agree return.ask vote.for
     """,
     "test_rule_12_and_13_a_member_changes_address_joins_slack_and_leaves_it": """
-        /web /link access.own access.people account.link address.agree address.change address.change+ address.own
+        /web /link access.own access.people attaching.start attaching.stop
+        account.link address.agree address.change address.change+ address.own
         address.own+ browser.disown browser.end browser.end-all
     """,
     "test_a_committees_page_leads_to_each_of_its_screens_and_back": """
@@ -105,7 +106,7 @@ _STORIES = {
     "test_a_required_detail_can_be_left_until_later": "setup.later",
     "test_a_secretary_sets_a_body_up_and_the_chair_activates_it": """
         handover.decline members.appoint members.appoint+ person.swap setup.activate setup.back setup.more setup.each-date practice.begin
-        setup.to.voters
+        setup.to.voters setup.retitle
     """,
     "test_the_chair_checks_rules_from_an_interview_and_reads_those_left_to_people": """
         setup.examples+ setup.differences+ setup.approve+ setup.return setup.reason+ console.left
@@ -134,11 +135,12 @@ _STORIES = {
         /letterhead letterhead.ask letterhead.give+
     """,
     "test_a_paper_is_uploaded_downloaded_removed_and_erased": """
+        agenda.papers+ agenda.papers-page
         papers.show papers.get papers.pack papers.pack-both papers.remove papers.erase papers.erase+ papers.erase-now+
     """,
     "test_the_secretarys_own_minutes_are_sent_kept_approved_and_given_a_public_copy": """
         minutes.own minutes.own+ minutes.download minutes.drop-file minutes.keep-file minutes.keep-file+
-        minutes.public-copy minutes.public-copy+ minutes.remove-copy
+        minutes.public-copy minutes.public-copy+ minutes.remove-copy minutes.note papers.minutes
     """,
     "test_a_quote_goes_from_a_proposal_to_its_vote_which_is_then_changed": """
         proposal.papers decision.papers vote-papers.get vote-papers.remove vote-papers.wait+ decision.restart+
@@ -178,9 +180,12 @@ _STORIES = {
     "test_an_agenda_starts_from_the_last_one_on_the_page": "agenda.use-last call.use-last",
     "test_a_move_to_part_two_shows_where_it_now_stops": "agenda.down-to",
     "test_the_secretary_is_asked_to_check_a_member_with_two_places": "members.check members.check+",
+    "test_minutes_are_edited_in_word_and_sent_in_four_steps": "minutes.word",
+    "test_three_ratifications_are_recorded_in_three_steps": "console.ratify-several console.ratify-several+",
     "test_the_lead_says_whether_two_matters_are_the_same": "matter.same matter.different",
     "test_a_decision_that_was_marked_confidential_by_mistake_is_opened_up": """
-        decision.disclose decision.disclose+ message.open open.more
+        decision.confidential decision.confidential+ decision.disclose decision.disclose+ message.open open.more
+        decision.kept-from decision.kept-from+
     """,
     "test_an_organisation_must_still_agree_to_what_its_member_agreed_to": """
         /approval approval.need console.details
@@ -192,11 +197,12 @@ _STORIES = {
 RETIRED = frozenset(
     {
         "alternate.send",
+        "agenda.papers-out",  # Only an earlier version's reminder has it, and it sends an update.
         "vote.check",  # Only the warning that a vote is closing still has it.
         *("standing.change", "standing.keep"),  # Only an earlier version's form names a standing deputy.
         *("meeting.close-vote", "meeting.close-vote+", "ratification.ratified", "ratification.ratified+"),
     }
 )
-"""Buttons and forms of earlier versions, which the page no longer shows. Stories without a browser cover them."""
+"""Buttons and forms of earlier versions, which no screen shows now. Other stories send them directly."""
 TOLD = {story: frozenset(acts.split()) for story, acts in _STORIES.items()}
 """The actions of each story, by test name. The test fails if it does not perform all of them."""

@@ -1,6 +1,7 @@
 """Drive the simulator's page in a browser: switch user, click, fill in forms, read and take screenshots."""
 
 import asyncio
+import os
 import re
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -11,6 +12,7 @@ if TYPE_CHECKING:
     from playwright.async_api import Locator, Page, Request
 
 PICTURES = Path(__file__).parents[2] / "stories/screenshots"
+MESSAGES, HOME = "Quorate – Messages", "Quorate – Home"
 
 
 class Window:
@@ -41,7 +43,9 @@ class Window:
         await expect(self.page.locator("html[data-ready]")).to_be_attached()
 
     async def go(self, place: str) -> None:
-        """Open a conversation by its name in the list."""
+        """Open a conversation by its name in the list, unless it is open."""
+        if place in await self.page.locator("#sidebar a[aria-current]").inner_text():
+            return
         await self.page.locator("#sidebar a.place", has_text=place).click()
         await expect(self.page.locator("#sidebar a[aria-current]", has_text=place)).to_be_visible()
 
@@ -79,9 +83,52 @@ class Window:
         await self.answered()
         await expect(button.locator("xpath=self::*[@aria-busy]")).to_have_count(0)
 
+    async def tap_first(self, place: Locator, action: str) -> None:
+        """Like `tap`, in a place that may have several such buttons."""
+        button = place.locator(f'[data-action-id="{action}"]')
+        menu = place.locator(f'[data-options*=" {action}|"], select:has(option[data-value^="{action}|"])')
+        await expect(button.or_(menu).first).to_be_visible()
+        if await button.count():
+            await button.first.click()
+            await self.answered()
+        else:
+            await self.tap(place, action)
+
+    async def pick(self, place: Locator, label: str, action: str = "") -> None:
+        """Choose the radio button with this label, or else that option of a menu, which `action` may name."""
+        radio = place.get_by_role("radio", name=label, exact=True)
+        if await radio.count():
+            await radio.check()
+        else:
+            select = place.locator(f'select[data-action-id="{action}"]' if action else "select").first
+            await select.select_option(label=await select.locator("option", has_text=label).first.inner_text())
+        await self.answered()
+
+    async def confirm(self, label: str = "") -> None:
+        """Say yes to the question that a button asks before it acts."""
+        await self.page.locator("[data-role=confirm]", has_text=label).click()
+
+    def row(self, place: Locator, words: str) -> Locator:
+        """Return a locator for the blocks that contain these words, and any buttons just below them."""
+        row = place.locator("[data-block]").filter(has_text=words)
+        return row.or_(row.locator("xpath=following-sibling::*[1][contains(@class, 'block-actions')]"))
+
+    @property
+    def home(self) -> Locator:
+        return self.page.locator("#home-blocks")
+
     @property
     def dialog(self) -> Locator:
         return self.page.locator("dialog[data-view-id]")
+
+    async def has_dialog(self) -> bool:
+        """Wait for pending requests, then return whether a modal is open."""
+        await expect(self.page.locator('[aria-busy="true"]')).to_have_count(0)
+        return await self.dialog.count() > 0
+
+    async def is_showing(self, words: str) -> bool:
+        """Whether a modal with these words is open now."""
+        return await self.dialog.get_by_text(words).count() > 0
 
     def field(self, name: str) -> Locator:
         """Return a locator for a field of the open form, including its label, hint and error."""
@@ -121,6 +168,20 @@ class Window:
                 await box.dispatch_event("change")
             await self.answered()
 
+    async def fill_labelled(self, label: str, entry: str) -> None:
+        """Fill in the text box or menu that has this label."""
+        box = self.dialog.get_by_label(label)
+        await (
+            box.select_option(label=entry) if await box.evaluate("node => Boolean(node.options)") else box.fill(entry)
+        )
+
+    async def tick(self, name: str) -> None:
+        """Tick a field's only checkbox."""
+        await self.field(name).locator("input").check()
+
+    async def upload(self, name: str, files: list[dict]) -> None:
+        await self.field(name).locator("input").set_input_files(files)
+
     async def answered(self) -> None:
         """Wait until the page has drawn the answer to each request, because a form takes one change at a time."""
         await asyncio.sleep(0.02)
@@ -137,6 +198,18 @@ class Window:
         await self.dialog.locator("[data-role=close]").click()
         await expect(self.dialog).to_have_count(0)
 
+    async def back(self) -> None:
+        """Close the top modal, and wait until it has gone."""
+        view_id = await self.dialog.get_attribute("data-view-id")
+        await self.dialog.locator("[data-role=close]").click()
+        await expect(self.page.locator(f'dialog[data-view-id="{view_id}"]')).to_have_count(0)
+
+    async def close_all(self) -> None:
+        """Close every open modal, from the top down."""
+        await expect(self.page.locator('[aria-busy="true"]')).to_have_count(0)
+        while await self.dialog.count():
+            await self.back()
+
     async def move(self, moment: str) -> None:
         """Move the clock to a moment ahead, by its button or from the menu."""
         button = self.page.locator(f'[data-move$="{moment}"]:visible')  # a closed menu lingers briefly
@@ -152,7 +225,10 @@ class Window:
         await self.page.keyboard.press("Enter")
         await expect(self.page.locator(".composer [aria-busy]")).to_have_count(0)
 
-    async def picture(self, name: str) -> None:
-        """Save a numbered screenshot of the page."""
+    async def picture(self, name: str, subject: Locator | None = None) -> None:
+        """Save a numbered screenshot of the page, with any `subject` scrolled into view. CI keeps none."""
+        if subject is not None:
+            await subject.scroll_into_view_if_needed()
         self.number += 1
-        await self.page.screenshot(path=PICTURES / f"{self.number:02}-{name}.png", animations="disabled")
+        if not os.environ.get("CI"):
+            await self.page.screenshot(path=PICTURES / f"{self.number:02}-{name}.png", animations="disabled")

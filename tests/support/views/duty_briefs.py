@@ -124,7 +124,9 @@ def list_access_views(own: str) -> Iterator[tuple[str, Block]]:
     browsers = tuple(Browser(id=ident, own_device=True, **facts) for ident in ("W1", "W2"))
     entry = Access(person=huw, email="huw@dental.example", browsers=browsers, zone="Europe/London")
     yield "own browsers", sign_in.render_own(entry, "W1", SAY)
-    yield "people on the web page", sign_in.render_people("B0", [entry, replace(entry, email="", browsers=())], SAY)
+    people = [entry, replace(entry, email="", browsers=())]
+    yield "people on the web page", sign_in.render_people("B0", people, SAY, attaches_files=False)
+    yield "people who get attachments", sign_in.render_people("B0", people, SAY, attaches_files=True)
     yield "change an address", sign_in.render_address_form("B0", entry, SAY)
     yield "give an address", sign_in.render_address_form("B0", replace(entry, email=""), SAY)
     yield "change own address", sign_in.render_own_form(SAY)

@@ -44,6 +44,7 @@ from tests.support.views import (
 )
 from tests.support.views import briefs as b
 from tests.support.views.handed_in import vary
+from tests.support.views.kept_out import CHOICES
 from tests.support.views.votes.together import asked_together
 
 SAY = words()
@@ -105,6 +106,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
         "conflict-ruled": {"conflict": "C2", "ruling": "speak"},
         "ruling-given": {"conflict": "C2", "ruling": "speak", "of_seat": "dental", "by": "U0LEAD"},
         "interest-after-decision": {"member": "U0DENTAL", "offer": "vote"},
+        "departure-after-decision": {"member": "U0DENTAL", "offer": "vote"},
         "ruled-after-close": {"conflict": "C2", "ruling": "take-part", "of_seat": "dental", "by": "U0LEAD"},
         "vote-restored": {"restored": ["held", "vote"]},
         "ballot-void": {"ballot": "7Q3F-2K", "seat": "dental", "why": "recused"},
@@ -195,6 +197,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
         "browser-disowned": {"person": "U0GP", "body": "B0", "by_email": True},
         "address-asked": {"change": "A1", "state": "asked", "person": "U0GP", "by": "U0AHP", "email": own},
         "address-check": {"state": "waiting", "body": "B0", "person": "U0GP", "by": "U0AHP", "email": own},
+        "deputy-shut-out": {"deputy": "U0GP", "member": "U0LEAD"},
         "address-check-news": {"state": "refused", "person": "U0GP", "answered_by": "U0LEAD", "body_name": own},
         "address-answered": {"state": "agreed", "person": "U0GP", "by": "U0AHP", "email": own, "successor": own},
         "address-changed": {"person": "U0GP", "how": "changed", "by": ["U0AHP", "U0LEAD"]},
@@ -235,6 +238,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
         "channel-alert": {"body_name": own, "key": "cluster", "why": "archived"},
         "item-ruling": item,
         "duty-said": duty_briefs.told(own),
+        "task-waits": duty_briefs.told(own, needs_deputy="B0"),
         "task-reminder": duty_briefs.told(own, task="B0:peer-review:2026-12-16"),
         "abstention-asked": {
             "conflict": "C9",
@@ -327,13 +331,15 @@ def views(own: str):
         Business(id="I1", title=own, number="4", held_at=when),
     )
     lists = dict.fromkeys(("to_bar", "to_hide", "to_withdraw", "to_doubt"), listed)
-    questions = LossQuestions(body="B1", since=when, zone="Europe/London", **lists)
+    questions = LossQuestions(
+        body="B1", since=when, zone="Europe/London", in_confidence=lists["to_hide"], kept_out=CHOICES, **lists
+    )
     yield "accepting a loss", render_questions(questions, {}, SAY)
     yield "paused", render_pause_page(Pause(since=when, zone="Europe/London", own_body="B1", feeds=("", "B1")), SAY)
     yield "stand-in", stand_ins.render_form(needing_stand_in(own), SAY)
     yield from result_briefs.views(own)
     allowed = {"may_open": Finding(code="in-order", met=True), "earliest": b.CLOSES, "zone": "Europe/London"}
-    opening = OpeningBrief(body=b.body(name=own), terms=b.terms(), **allowed)
+    opening = OpeningBrief(body=b.body(name=own), terms=b.terms(), kept_out=CHOICES, **allowed)
     yield "opening", opening_views.opening([opening], SAY)
     refused = dataclasses.replace(opening, body=b.body(id="B1", name=own), may_open=NO_VOTE)
     entered = {"class": "planned", "title": own, "text": own, "amount": own, "plan_line": own, "body": "B1"}

@@ -17,7 +17,8 @@ from bot.services.decisions.budgets import BudgetsBrief, Movable
 from bot.services.decisions.editing import ChangeOptions
 from bot.services.ledger.budgets import BudgetBrief
 from bot.services.ledger.spending import Commitment
-from bot.services.meetings.agenda_check import KEEP, AgendaCheck, LineAnswers, Row
+from bot.services.meetings.agenda_check import AgendaCheck, LineAnswers
+from bot.services.meetings.agenda_questions import KEEP, Row
 from bot.services.meetings.closing_votes import Unheard
 from bot.services.petitions.meeting_requests import AskingBrief
 from bot.text import words
@@ -40,6 +41,7 @@ from storage.facts.uploads import Upload
 from tests.support.views import briefs as b
 from tests.support.views.body_briefs import membership
 from tests.support.views.handed_in import vary
+from tests.support.views.kept_out import CHOICES
 from tests.support.views.meetings import meeting_briefs
 
 SAY = words()
@@ -72,6 +74,8 @@ def _render_vote_forms(opening, own):
     submitted = {**render_change_form(vote, options, SAY, papers), "state": {"values": {}}}
     yield "wait for a vote's papers", render_waiting(submitted, SAY)
     yield "restart a vote", opening_views.opening([opening], SAY, {"title": own}, form_of="restart", papers=papers)
+    yield "mark a decision confidential", form_views.mark_confidential(CHOICES, vote, SAY)
+    yield "keep someone out", form_views.change_kept_out(CHOICES, vote, SAY)
     yield "end confidentiality", form_views.disclose(vote, SAY)
     yield (
         "correct a vote",
@@ -104,6 +108,7 @@ def _render_vote_forms(opening, own):
 def _render_upload_forms(meeting):
     title, place = meeting.items[1].item.title, {"team": "T1", "body": "B1", "meeting": "M1", "item": "I2"}
     upload = Upload(id="P1", title=title, mark="", ending="pdf", size=2**20, pages=3, added_at=meeting.now, **place)
+    yield "add papers", papers.render_files_form(meeting, SAY)
     yield "upload a paper", papers.adding(meeting, SAY, reads_files=True)
     yield "uploaded papers", papers.render_papers(meeting, [ItemPaper(item="I2", upload=upload, is_open=False)], SAY)
     yield "choose a paper to erase", papers.choose_to_erase("B1", [upload], SAY)
@@ -117,19 +122,27 @@ def _render_agenda_check(brief, own):
     )
     check = AgendaCheck(meeting=None, lines={"L1": AgendaLine("3.", own)}, rows=rows, stored=(), version="V1")
     form = agenda_editing.add_items(brief, SAY) | {"state": {"values": {}}}
-    return add_check(form, AgendaCheckBrief(check=check, meeting=brief), LineAnswers(), SAY, submit="submit-add-items")
+    return add_check(
+        form,
+        AgendaCheckBrief(check=check, meeting=brief, kept_out=CHOICES),
+        LineAnswers(),
+        SAY,
+        submit="submit-add-items",
+    )
 
 
 def _render_meeting_forms(own):
     sitting, closed = meeting_briefs.brief(own), meeting_briefs.closed(own)
-    yield "confidential item", confidentiality.marking(sitting, SAY)
-    yield "confidential item, none to mark", confidentiality.marking(replace(sitting, items=()), SAY)
+    yield "confidential item", confidentiality.marking(sitting, SAY, None, CHOICES, {})
+    yield "confidential item, none to mark", confidentiality.marking(replace(sitting, items=()), SAY, None, CHOICES, {})
     ahead = replace(sitting, sitting=replace(sitting.sitting, state=SittingState.CALLED))
     yield "edit agenda", render_agenda_page(ahead, SAY)
     yield "edit heading", agenda_editing.edit_heading(ahead, SAY)
     yield "check agenda", _render_agenda_check(ahead, own)
     yield "add items", agenda_editing.add_items(ahead, SAY)
-    for name in ("edit_item", "move_to_part_two", "move_to_part_one", "remove_item"):
+    for name in ("edit_item", "move_to_part_two"):
+        yield name.replace("_", " "), getattr(agenda_editing, name)(ahead, ahead.items[1], SAY, CHOICES)
+    for name in ("move_to_part_one", "remove_item"):
         yield name.replace("_", " "), getattr(agenda_editing, name)(ahead, ahead.items[1], SAY)
     mine = replace(sitting.around.papers, mine=frozenset({"I2"}))
     yield "add a paper", papers.adding(replace(sitting, around=replace(sitting.around, papers=mine)), SAY)

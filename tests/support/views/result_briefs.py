@@ -29,7 +29,9 @@ def messages(own: str):
 
 
 def views(own: str):
-    item = Pending(decision=SimpleNamespace(id="D1", title=own), asked=b.asked(noted=False), can_ratify=True)
+    item = Pending(
+        decision=SimpleNamespace(id="D1", title=own, rescinds=None), asked=b.asked(noted=False), can_ratify=True
+    )
     members = {seat.id: own for seat in b.terms().seats}
     pending = PendingRatifications(
         meeting=b.MEETING, body=own, terms=b.terms(), was_run=False, members=members, present=(), items=(item,)

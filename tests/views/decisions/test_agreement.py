@@ -72,8 +72,8 @@ def test_the_page_tells_each_reader_whether_they_have_answered_and_speaks_of_no_
     def you(seat, **changes):
         return read(pages.needed(seeking(reader=b.reader(seat, **changes)), SAY)["blocks"])
 
-    assert you("dental", owes=False)[1] == "You raised a concern."
-    assert you("nursing")[1] == "You haven’t responded."
+    assert you("dental", owes=False)[3] == "You raised a concern."
+    assert you("nursing")[3] == "You haven’t responded."
 
 
 def test_after_a_search_for_agreement_in_vain_the_lead_is_offered_the_vote_and_nobody_else():

@@ -102,9 +102,9 @@ def test_each_reader_has_the_buttons_of_their_own_part():
 
     secretary = b.reader("finance", seats=(), is_secretariat=True)
     assert tapped(acts(b.opened(reader=b.reader("gp")), SAY)) == [
-        "comment.add",
         "conflict.declare",
         "away.open",
+        "comment.add",
         "view.share",
     ]
     assert tapped(acts(b.opened(reader=secretary), SAY)) == ["vote.record", "conflict.record"]

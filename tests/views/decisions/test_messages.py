@@ -147,8 +147,8 @@ def test_whoever_gave_a_proxy_sees_how_it_votes_and_counts_as_answered_for_on_th
     assert told[2].startswith("Your instruction: Against.")
     seat = "@U0AHP"
     page = read(pages.needed(brief, SAY)["blocks"])
-    assert page[1].endswith("holds your proxy.")
-    assert page[2].startswith("Your instruction: Against.")
+    assert page[3].endswith("holds your proxy.")
+    assert page[4].startswith("Your instruction: Against.")
     assert seat not in page[page.index("Yet to vote") + 1]
     asked = b.opened(proxies=(replace(given, state=b.OfferState.OFFERED),), reader=b.reader("ahp"))
     page = read(pages.needed(asked, SAY)["blocks"])

@@ -126,8 +126,8 @@ def test_an_item_that_was_left_off_the_agenda_is_shown_only_if_it_had_been_sent_
 def test_minutes_are_sent_and_corrected_until_they_are_approved_which_is_done_at_the_next_meeting(state):
     shown = [one["action_id"] for one in buttons(minutes.minutes(closed(state=MinutesState(state)), SAY)["blocks"])]
     wanted = {
-        "none": ["correct.open", "minutes.send", "minutes.own", "minutes.correct", "file.ask"],
-        "draft": ["correct.open", "minutes.own", "minutes.correct", "file.ask"],
+        "none": ["minutes.word", "minutes.own", "minutes.send", "correct.open", "minutes.correct", "file.ask"],
+        "draft": ["minutes.word", "minutes.own", "correct.open", "minutes.correct", "file.ask"],
         "approved": ["file.ask", "minutes.release"],
     }
     assert shown == [*wanted[state], "agenda.confidential"]

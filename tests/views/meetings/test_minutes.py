@@ -138,7 +138,7 @@ def test_a_ratification_that_only_a_later_meeting_answered_was_still_waiting_at_
     one = dataclasses.replace(brief.items[0], ratification=later)
     said = read(minutes.minutes_blocks(dataclasses.replace(brief, items=(one,)), SAY))
     assert "RESOLVED" not in " ".join(said)
-    assert "- cluster-2026-3 – Wound clinic – £12,500 – Awaiting ratification" in said
+    assert "- cluster-2026-3 – Wound clinic – £12,500 – Subject to ratification" in said
 
 
 def test_what_was_ratified_and_commits_money_without_a_sum_stands_in_the_financial_log():

@@ -141,13 +141,10 @@ def test_a_meeting_that_was_cancelled_has_one_paragraph_and_why():
     assert told[:2] == ["This meeting was cancelled for the following reason:", "Snow on the pass"]
 
 
-def test_where_nothing_was_on_the_agenda_each_section_says_so():
+def test_where_nothing_was_on_the_agenda_the_business_and_the_financial_log_say_so():
     told = list(lines(minutes.minutes(dataclasses.replace(at.closed(), items=(), actions=()), EN)))
-    for nothing in (
-        "There were no items on the agenda.", "No actions were recorded.",
-        "No spending decisions were recorded.",
-    ):  # fmt: skip
-        assert nothing in told
+    assert {"There were no items on the agenda.", "No spending decisions were recorded."} <= set(told)
+    assert "# Actions" not in told
 
 
 def test_the_pack_leads_to_each_paper_by_its_title():

@@ -44,7 +44,7 @@ def test_nothing_denies_a_decision_or_action_that_is_only_in_the_notes(confident
     noted = at.item("I1", note="Agreed that Huw will buy a £20 kettle.", state=ItemState.DONE)
     brief = close_with(noted, at.item("I2", confidential=confidential))
     text = "\n".join(read_minutes(brief))
-    assert f"No actions were recorded{scope}" in text
+    assert "No actions" not in text
     assert f"No spending decisions were recorded{scope}" in text
     assert f"No decisions were recorded{scope}" in over(brief, {}, EN).text
 

@@ -1,4 +1,4 @@
-"""Vote details: the reader's own vote first, then their tools, then each fact under its label."""
+"""Vote details: the proposal first, then the reader's own vote and tools, then each fact under its label."""
 
 from dataclasses import replace
 
@@ -42,14 +42,14 @@ def test_the_chairs_details():
         outlook=b.outlook(present=7, quorate=True, missing_heads=0, missing_offices=(), base=11, findings=findings),
     )
     assert list_lines(brief) == [
-        *("Wound-care clinic", "You voted For.", "Closes Tue 1 Dec, 5pm"),
+        *("Wound-care clinic", "£12,500 · Closes Tue 1 Dec, 5pm", f"> {b.TEXT}", "You voted For."),
         *("Majority", "Needs 9 of 11 in favour: 75% for spending (clause 3.2.4)"),
         *("Quorum", "Met: 7 have voted, including the Lead. 6 needed (clause 3.1.1)"),
         *("Yet to vote", "@U0AHP, @U0THIRDSECTOR, @U0MENTALHEALTH, @U0DEVELOPMENTMANAGER"),
         *("Interests", "Huw Bevan: financial, can speak only"),
         *("Deputies and proxies", "Dr Ffion Morris, deputy for Siân Maddocks"),
         *("If carried", "Needs a signature, then ratification (clauses 3.2.4, 3.2.6)"),
-        *("Proposal", f"> {b.TEXT}", "cluster-2026-3"),
+        "Proposed by Carys Llewellyn · cluster-2026-3",
     ]
     assert list_actions(brief)[:3] == ["vote.change", "vote.remind", "decision.withdraw"]
 
@@ -85,7 +85,7 @@ def test_a_member_with_an_accepted_proxy_is_not_yet_to_vote(state, is_covered):
 @pytest.mark.parametrize(("answered", "line"), [(("dental",), "has voted"), ((), "will vote")])
 def test_a_member_reads_that_their_deputy_votes(answered, line):
     brief = b.opened(reader=b.reader(owes=False), seats=with_deputy(b.seats(answered=answered), "dental"))
-    assert list_lines(brief)[1] == f"@U0ALTERNATE1 {line} on your behalf."
+    assert list_lines(brief)[3] == f"@U0ALTERNATE1 {line} on your behalf."
     assert ("vote.for" in list_actions(brief)) is not bool(answered)
 
 
@@ -110,7 +110,7 @@ def test_a_member_reads_that_their_deputy_votes(answered, line):
     ],
 )
 def test_each_reader_is_told_where_they_stand(reader, line):
-    assert line in list_lines(b.opened(reader=reader))[1:3]
+    assert line in list_lines(b.opened(reader=reader))[3:5]
 
 
 def test_details_never_show_how_anyone_else_voted():

@@ -4,8 +4,9 @@ from dataclasses import replace
 from functools import partial, update_wrapper
 from random import Random
 
-from bot.services.meetings.agenda_check import KEEP, LineAnswers
+from bot.services.meetings.agenda_check import LineAnswers
 from bot.services.meetings.agenda_editing import AddItems, add_items, preview_added_items
+from bot.services.meetings.agenda_questions import KEEP
 from bot.services.shared_writes.rehearsal import make_rehearsal
 from storage.facts.proposals import PUBLIC
 from tests.model.reference import SECRETARY

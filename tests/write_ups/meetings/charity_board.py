@@ -38,6 +38,7 @@ AGREED = {
 
 
 async def prepare(board: Committee) -> None:
+    await board.place("Election of officers", 3)
     for setter in (ANN, LYN):
         await board.run(agree_agenda, AgreeAgenda, setter, meeting=board.meeting)
 
@@ -47,7 +48,6 @@ async def enter(secretary: Secretary) -> None:
     await secretary.press("console.everyone")
     await secretary.submit(guest="\n".join(STAFF), welcome=ANNOUNCEMENT)
     await secretary.next_item()
-    await secretary.take("Election of officers")
     await secretary.agree("Election of officers", ELECTION)
     await secretary.next_item()
     await secretary.write(ARISING)
@@ -81,7 +81,7 @@ EVENTS = (
         says("Election of officers", f"RESOLVED: {ELECTION}"),
         by_consensus("Election of officers"),
         says("Welcome", ANNOUNCEMENT),
-        in_order("Declarations", "Confidential item", "Minutes"),
+        in_order("Declarations", "Closed session", "Minutes"),
         lambda record: ELECTION not in record.part_one,
     ),
     Event("Three send apologies", lists("Apologies", *AWAY)),

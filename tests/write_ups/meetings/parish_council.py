@@ -25,6 +25,7 @@ AGENDA = (
 async def prepare(council: Committee) -> None:
     await council.place("Co-option", 2)
     await council.place("Reports", 5)
+    await council.place("Staffing", 18)
     await council.place("Exclusion of the public", 17)
 
 
@@ -172,7 +173,7 @@ EVENTS = (
     Event(
         "The public are excluded by resolution",
         says("Exclusion", "RESOLVED: That the press and public be excluded."),
-        in_order("Exclusion of the public", "Confidential item"),
+        in_order("Exclusion of the public", "It concerns an employee"),
     ),
     Event(
         "One item is private",

@@ -61,12 +61,13 @@ _ALWAYS = (
     ),
     (
         "The secretary's message and notifications, on a computer and on a phone, do not show the vote's title or "
-        "wording. “Read in confidence” opens them in a window, from which the secretary can open the PDF."
+        "wording. “Read and vote” opens them in a window, from which the secretary can open the PDF."
     ),
     "In their request to vote, “View the card and its thread” opens the card, on the computer and on the phone.",
     (
-        "Choose “Declare an interest” on the card, and describe one. The secretary is asked to rule, and their "
-        "notification on the computer does not show what you wrote. In its window, they choose “Can vote”."
+        "Choose “Read and vote” on the card, then “Declare an interest” from the menu, and describe one. The "
+        "secretary is asked to rule, and their notification on the computer does not show what you wrote. They "
+        "choose “Read in confidence”, then “Can vote”."
     ),
     (
         "Both of you vote “For” in the window, the secretary from a phone. The window shows the vote, and no "
@@ -76,8 +77,12 @@ _ALWAYS = (
     (
         "Wait two minutes. Type `/quorate meetings` and choose “Call a meeting”. Enter one for a minute ago, which "
         "must be after the vote closed, with one agenda item and notice given two weeks ago. Choose “None” "
-        "as confidential. For the ratification, choose “Not in my list: keep it”. Choose “Save meeting”, then "
-        "“Record meeting”."
+        "as confidential. For the ratification, choose “Not in my list: keep it”. Choose “Save meeting”."
+    ),
+    (
+        "The secretary types `/quorate agenda` and chooses “Add papers”. They put a PDF and a Word file under one "
+        "item, and an Excel file under another, on the computer and then on a phone. Each time, the form takes all "
+        "three. “Papers”, then “Download all: Part I”, sends you the pack and the files that are not in it."
     ),
     (
         "On the phone, type `/quorate run` and choose “Everyone is here”, then “Start meeting” without touching "

@@ -285,7 +285,9 @@ ELEMENTS: dict[str, Check] = {
         {**ACTION, "options": many(option(plain, url=True), 5), "confirm": CONFIRM}, required=("options",)
     ),
     "image": IMAGE,
-    "static_select": fields({**HINTED, **LISTED, "initial_option": OPTION}, either=("options", "option_groups")),
+    "static_select": fields(
+        {**HINTED, **LISTED, "initial_option": OPTION, "show_search_input": flag}, either=("options", "option_groups")
+    ),
     "multi_static_select": fields(
         {**SEVERAL, **LISTED, "initial_options": choices(100)}, either=("options", "option_groups")
     ),

@@ -5,7 +5,7 @@ from bot.services.meetings.agenda_check import (
     ITEM,
     NESTED,
     PART,
-    PART_TWO_REASON,
+    PUBLIC_TITLE,
     ROLE_PREFIX,
     ROLES,
     ROW_PREFIX,
@@ -21,6 +21,7 @@ from tests.support.services.world import SECRETARY
 from tests.support.stories.agenda_check import read_outline
 
 FINAL = ["1. Apologies", "2. Declarations of interest", "3. Flu clinics", "4. Physio", "5. AOB"]
+DECISIONS_GO = "Under which item do ratifications and chair’s actions go?"
 KEPT = "Not in my list: keep it"
 
 
@@ -42,7 +43,8 @@ class Check:
         self.lines = {
             option["text"]["text"]: option["value"] for option in get_options(fields.pop(PART_TWO)["element"])
         }
-        self.rows = {block["label"]["text"]: block for name, block in fields.items() if name != PART_TWO_REASON}
+        asked = (block for name, block in fields.items() if not name.startswith(PUBLIC_TITLE))
+        self.rows = {block["label"]["text"]: block for block in asked}
         self.outline = read_outline(view)
         initial = {label: row["element"].get("initial_option") for label, row in self.rows.items()}
         self.presets = {label: option["text"]["text"] if option else "" for label, option in initial.items()}
@@ -54,7 +56,7 @@ class Check:
         self.answers = replace(self.answers, version=self.version, part_two=keys)
         return await self.show()
 
-    async def answer(self, changes=None, *, items=(), parts=(), nested=(), confidential=()):
+    async def answer(self, changes=None, *, items=(), parts=(), nested=(), confidential=(), public_titles=None):
         """Make these lines items or parts. By default, no line is confidential, or unrecognised declarations."""
         if confidential:
             await self.choose(*confidential)
@@ -68,7 +70,9 @@ class Check:
             values = {option["text"]["text"]: option["value"] for option in get_options(row["element"])}
             chosen[row["block_id"].removeprefix(ROW_PREFIX)] = values[wanted] if wanted else ""
         keys = self.answers.part_two or (PUBLIC,)
-        self.answers = LineAnswers(version=self.version, chosen=chosen, part_two=keys, part_two_reason="Personal")
+        titles = dict.fromkeys(self.lines.values(), "Personal")
+        titles |= {self.lines[line]: title for line, title in (public_titles or {}).items()}
+        self.answers = LineAnswers(version=self.version, chosen=chosen, part_two=keys, public_titles=titles)
         return await self.world.do(self.service, self.command, self.by, line_answers=self.answers, **self.form)
 
 

@@ -8,7 +8,7 @@ from bot.rules.facts.record import Choice
 from bot.rules.terms.reading import TermsError, read_terms
 from bot.services.agenda.automatic_items import has_outdated_agendas
 from bot.services.bodies.terms import NewVersion, add_version
-from bot.services.duties.committee_page import CommitteeQuery, load_committee_page
+from bot.services.duties.committee_page import CommitteeQuery, load_committee_page, load_year_ahead
 from bot.services.meetings.agenda_editing import BringForward, RemoveItem, bring_forward, remove_item
 from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.rescheduling import StandDown, stand_down
@@ -23,6 +23,7 @@ from storage.facts import ItemKind, ItemState
 from tests.services.duties.helpers.settling_duties import say
 from tests.services.duties.owing import CCG, CHAIR, LEAD, meet, named, owed
 from tests.support.databases import sqlite_url
+from tests.support.services.deciding import adopt
 from tests.support.services.meeting_world import SEVEN, agree, attended, called, close, look, put
 from tests.support.services.reminded import cancel_first_meeting, entered, goes_to, jumps_to
 from tests.support.services.world import FILL as CLUSTER_FILL
@@ -301,3 +302,15 @@ def test_only_a_task_that_is_due_by_date_can_have_an_agenda_item():
     terms["duties"][0]["agenda"] = "Papers"
     with pytest.raises(TermsError, match="due by date"):
         read_terms(terms, FILL)
+
+
+@pytest.mark.parametrize("month", [1, 2, 4, 6, 10])
+async def test_a_councils_year_has_four_meetings_and_names_the_annual_one(world, month):
+    world.now, terms = midday(month, 5), terms_data("council")
+    fill = {blank["name"]: blank["answers"][0]["name"] for blank in terms["blanks"]}
+    meetings = (("ordinary", f"2027-{month:02}-20T19:00"),)
+    await adopt(world, terms, seats={"chair": LEAD}, fill=fill, meetings=meetings, attendees={})
+    year = await world.look(lambda tx: load_year_ahead(tx, tx.body(world.body)))
+    annual = [row.on.month for row in year if any(due.title == "Hold the annual meeting" for due in row.business)]
+    assert (len(year) >= 4, annual) == (True, [5])
+    assert "Hold the annual meeting" in (await read_page(world))[0].partition("The year ahead")[2]

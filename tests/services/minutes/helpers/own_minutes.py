@@ -6,6 +6,7 @@ from bot.rules.facts.findings import Refusal
 from bot.services.agenda.papers import CheckedFile
 from bot.services.briefs.documents import Document, DocumentQuery, document
 from bot.services.documents import minutes
+from bot.services.documents.downloads import AskFile, ask_file
 from bot.services.documents.own_minutes import AddPublicCopy, UseOwnMinutes, add_public_copy
 from bot.services.participants.meeting_facts import MeetingQuery
 from bot.services.shared_writes.files import ORIGINAL
@@ -48,3 +49,8 @@ async def download(world, held, person=NURSE, via="site", **query):
     file = await make_file(world.store, act, brief, "en", ORIGINAL)
     await issue(world.store, act, brief, file, person)
     return file.data
+
+
+async def ask(world, held, person=NURSE, *, part_two=False, **facts):
+    query = DocumentQuery(act=world.act(person), document=Document.MINUTES, about=held.meeting, part_two=part_two)
+    return await world.do(ask_file, AskFile, person, query=query, forms=("pdf",), **facts)

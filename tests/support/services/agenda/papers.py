@@ -1,4 +1,5 @@
-from bot.services.agenda.papers import AddPaper, SendPapers, add_paper, send_papers
+from bot.services.agenda.papers import AddPaper, add_paper
+from bot.services.meetings.agenda_editing import SendAgenda, send_agenda
 from tests.support.services.world import SECRETARY
 
 PLACES = {"title": "Rota", "link": "https://files.example/rota"}
@@ -9,4 +10,4 @@ async def adds(world, item, by, **changes):
 
 
 async def sends(world, meeting, by=SECRETARY):
-    return await world.do(send_papers, SendPapers, by, meeting=meeting)
+    return await world.do(send_agenda, SendAgenda, by, meeting=meeting)

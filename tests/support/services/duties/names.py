@@ -39,6 +39,7 @@ SETTLED_BY: Mapping[str, tuple[str, ...]] = {
     "held": ("meeting-held", "meeting-outcome", "duty-done"),
     "minutes": ("meeting-begin", "meeting-run", "meeting-minutes"),
     **dict.fromkeys(("minutes-approval", "minutes-approval-earlier"), ("minutes-approval", "minutes-approval-later")),
+    "write-up-item": ("meeting-run", "write-up-item"),
     "minutes-copies": ("minutes-copies",),
     **dict.fromkeys(("minutes-release", "minutes-release-site"), ("minutes-release",)),
     "confirm-alternate": ("meeting-alternate", "meeting-deputy", "meeting-nomination"),

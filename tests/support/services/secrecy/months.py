@@ -9,7 +9,7 @@ from bot.rules.facts.record import Ruling
 from bot.services.agenda.adding_items import AddItem, AgreeAgenda, add_item, agree_agenda
 from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.agenda.guests import Invite, invite
-from bot.services.agenda.papers import AddPaper, SendPapers, add_paper, send_papers
+from bot.services.agenda.papers import AddPaper, add_paper
 from bot.services.bodies.parents import NameParent, name_parent
 from bot.services.bodies.profiles import give_address
 from bot.services.bodies.publishing import SetPublic, set_public
@@ -117,7 +117,6 @@ async def play_cluster(world, secrets: Secrets) -> Outsiders:
     await do(world, invite, Invite, LEAD, item=items[0], person=GUEST)
     for person in (LEAD, DEVELOPMENT_MANAGER):
         await do(world, agree_agenda, AgreeAgenda, person, meeting=meeting)
-    await do(world, send_papers, SendPapers, SECRETARY, meeting=meeting)
 
     carried = await _decide_between_meetings(outsiders, secrets, items[1])
     await _hold_first_meeting(outsiders, secrets, meeting, items, carried)

@@ -10,6 +10,7 @@ async def open_form(slack):
     await slack.submit(SECRETARY, {"title": "Staffing"})
     await slack.command(SECRETARY, CHANNEL, "/quorate agenda")
     await slack.press_view(SECRETARY, "agenda.paper")
+    await slack.press_view(SECRETARY, "agenda.paper-link")
 
 
 async def submit(slack, name="", data=b"", link=""):

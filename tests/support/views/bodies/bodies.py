@@ -83,6 +83,8 @@ def told(own):
     for kind in ("appointed", "appointment-over"):
         yield kind, {**body, **place, "until": "2027-12-01"}
     yield "members-changed", {**body, **place, "ended": False}
+    left = {**body, **place, "ended": True, "last_day": "2026-11-20", "has_left": True}
+    yield from (("appointment-over", left), ("members-changed", left))
     yield "office-over", {**body, **place, "stays_as": own}
     yield "check-members", {**body, "body_id": "B0"}
     public = {"decisions": ["cluster-2026-1"], "items": [["2026-12-01", "4"], ["2026-12-01", ""]]}

@@ -20,6 +20,7 @@ from bot.views.console.forms import (
     render_declarer,
     render_minutes_date,
     render_missing_item,
+    render_ratifying_several,
     render_sub_item,
     render_when,
 )
@@ -28,6 +29,7 @@ from bot.views.console.screen import render_console, render_earlier_decisions
 from bot.views.console.write_up import render_closing, render_write_up
 from storage.facts import InError, ItemConflict, PresenceState
 from tests.support.views import briefs as b
+from tests.support.views.kept_out import CHOICES
 from tests.support.views.meetings.meeting_briefs import HELD, HOLDERS, SAY, brief, called
 
 ITEM_AT = {Stage.DECLARATIONS: "I1", Stage.MINUTES: "I4", Stage.RATIFICATION: "I5", Stage.START: "", Stage.END: ""}
@@ -147,6 +149,9 @@ def write_up_views(meeting):
     yield "a write-up", render_write_up(console, SAY, Entered(position=Position(Mode.AGENDA)))
     yield "an item of a write-up", screen(meeting, Stage.NOTING, entered=Entered(position=Position(Mode.ITEM, "I2")))
     yield "closing a write-up", render_closing(console, Unfinished(untouched=("I2",), formal=("I4",)), SAY)
-    yield "a missing item", render_missing_item(meeting, SAY)
+    about = replace(items[-1], about=next(put.decision for entry in items for put in entry.put))
+    several = replace(console, meeting=replace(meeting, items=(about,)), ratifiable=(about.item.id,))
+    yield "several ratifications", render_ratifying_several(several, SAY)
+    yield "a missing item", render_missing_item(meeting, SAY, CHOICES)
     yield "a sub-item", render_sub_item(meeting, SAY)
     yield "the date of earlier minutes", render_minutes_date(meeting, SAY)

@@ -12,6 +12,7 @@ from bot.views.minutes import actions, minutes
 from storage.facts import MinutesState
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 from tests.support.views import briefs as b
+from tests.support.views.kept_out import CHOICES
 from tests.support.views.meetings import consoles, corrections
 from tests.support.views.meetings.meeting_briefs import (
     DATA,
@@ -31,7 +32,8 @@ def views(own):
         call = NamedMeeting(brief=made, names=NAMES | {"U0ALTERNATE1": own})
         for form in (attendance.attendance, attendance.acting, attendance.preside):
             yield f"{form.__name__} {state}", form(call, SAY)
-        for name in ("stand_down", "add_item", "correct"):
+        yield f"add_item {state}", meeting_forms.add_item(made, SAY, kept_out=CHOICES)
+        for name in ("stand_down", "correct"):
             yield f"{name} {state}", getattr(meeting_forms, name)(made, SAY)
         yield f"action {state}", actions.render_add(made, SAY)
         yield f"closing {state}", closing.closing(made, SAY)
