@@ -20,6 +20,7 @@ minute-awaited-deputy = Mae canlyniad { $items } yn dibynnu ar gyfrif { $names }
        *[other] aelodau hynny
     } wedi cadarnhau’r trefniant eto.
 minute-awaited-refused = Ni chadarnhawyd cofnod { $items }, felly nid oes iddo effaith.
+minute-cost-not-stated = Cost heb ei nodi, felly nid awdurdodwyd unrhyw swm
 minute-subject-to-confirmation = Roedd hyn yn amodol ar gadarnhad gan ail berson.
     .short = Yn amodol ar gadarnhad
 minute-marking = CYFRINACHOL · RHAN II · AELODAU YN UNIG

@@ -23,6 +23,7 @@ minute-awaited-deputy = The result of { $items } depends on { $names }, whom { $
        *[other] those members have
     } yet to confirm.
 minute-awaited-refused = The record of { $items } was not confirmed, so it has no effect.
+minute-cost-not-stated = Cost not stated, so no sum was authorised
 minute-subject-to-confirmation = This was subject to confirmation by a second person.
     .short = Subject to confirmation
 minute-marking = CONFIDENTIAL · PART II · MEMBERS ONLY

@@ -321,7 +321,7 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words, *, names_
     if put.casting_refused_by and outcome.is_refused_entry:
         details.append(_describe_refused_tie(put, brief, words))
     elif is_carried_without_cost(minuted.status):
-        details.append(words.say("full-stop", sentence=words.say("cost-not-stated")))
+        details.append(words.say("full-stop", sentence=words.say("minute-cost-not-stated")))
     elif minuted.status.state not in _SAID_BY_LABEL or put.conditions.compromise:
         details.append(describe_standing(minuted, words))
     if put.agreed and dispute is not None and dispute.denials:
@@ -699,7 +699,7 @@ def _had_everyone(vote: MeetingVote, brief: MeetingBrief) -> bool:
 
 def _describe_missing_cost(item: ItemBrief, decision: Decision, words: Words) -> str:
     if decision.lacks_cost:
-        return words.say("full-stop", sentence=words.say("cost-not-stated"))
+        return words.say("full-stop", sentence=words.say("minute-cost-not-stated"))
     return words.say("money-unauthorised") if item.spending and item.spending.is_unauthorised else ""
 
 

@@ -346,7 +346,7 @@ def _label(status: DecisionStatus, words: Words) -> str:
     if not is_carried_without_cost(status):
         return label_status(status, words)
     carried = words.say("full-stop", sentence=words.say("result-carried"))
-    return words.say("pair", first=carried, second=words.say("cost-not-stated"))
+    return words.say("pair", first=carried, second=words.say("minute-cost-not-stated"))
 
 
 def _name(entry: LogEntry, brief: MeetingBrief, words: Words) -> str:

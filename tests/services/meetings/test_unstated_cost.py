@@ -73,7 +73,7 @@ async def test_it_is_minuted_as_agreed_and_no_one_is_asked_to_sign(world, tmp_pa
     assert describe_status(brief.status, words()) == f"{status} Do not spend."
     assert NextSteps(brief, brief.outcome, words()).list_sentences()[1].startswith("The cost was not stated.")
     minuted = said_in(minutes(await m.look(world, meeting, m.LEAD), words()))
-    assert (minuted.count("Cost not stated"), "authorised" in minuted) == (2, False)
+    assert (minuted.count("Cost not stated, so no sum was authorised"), minuted.count("authorised")) == (2, 2)
     assert "No spending decisions" not in minuted
     assert await world.parcels("signature-request") == []
     refused(await world.do(sign, Sign, SIGNATORY, decision=motion, signed=True), "no-signature-wanted")
