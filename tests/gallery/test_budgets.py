@@ -35,9 +35,10 @@ VOTES = frozenset(
 LISTS = frozenset({"members", "meetings", "register", "activation-request", "setup.review", "earlier.preview"})
 LISTS |= {"restore-notice", "balances-changed"}  # These have a row for each decision.
 LISTS |= {"correct.save", "correct.settle"}  # These have a row for each correction.
-LISTS |= {"minutes.own"}  # This has a row for each decision and action.
 LISTS |= {"check-records"}  # This has a row for each kind of record.
 LISTS |= {"setup.differences"}  # This has a row for each example that differs.
+FORMS_WITH_LISTS = frozenset({"minutes.own"})
+"""These list decisions and actions above their fields. Only their other words count."""
 TITLES = re.compile(
     rf"“[^”]*”|^Clause .*|(?<=erification code: ).*|(?<=code on paper: )[^.]*|^[\w ]+ meeting, (?:\w+ )?\d+ .*|Wound-care clinic[\w …]*|{TITLE}|Holder of [\w-]+"
     r"|Rhydfelin (?:Pan Cluster Planning Group|Cluster)|Partnership Management Group|School governing body"
@@ -110,8 +111,9 @@ def find_excess(screen: Screen) -> list[str]:
         bars = [max(bars, key=lambda block: sum(element["type"] == "button" for element in block["elements"]))]
     rows = [element for block in bars for element in block["elements"]]
     more = next((at for at, block in enumerate(screen.blocks) if block.get("block_id") == MORE), len(screen.blocks))
+    is_list = {"rich_text"} if screen.kind in FORMS_WITH_LISTS else set()
     used = {
-        "words": count_leading_words(screen.blocks),
+        "words": count_leading_words([block for block in screen.blocks if block["type"] not in is_list]),
         "buttons": sum(element["type"] == "button" and element["action_id"] != "consensus.block" for element in rows),
         "fields": count_fields(screen.blocks[:more]),
         "revealed fields": count_fields(screen.blocks[more:]),

@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 
+from bot.rules.facts.record import Ruling
 from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.console.ratifying_several import RatifySeveral, ratify_several
 from bot.services.console.screen import read_console
@@ -15,11 +16,13 @@ from tests.services.agenda.helpers.next_agenda import get_first_meeting
 from tests.services.meetings.helpers.ratification_roll import convene
 from tests.support.services import past_meeting_world as past
 from tests.support.services.agenda.uploads import list_titles, upload
+from tests.support.services.alternates import naming
 from tests.support.services.conflicts.item_conflicts import declare
 from tests.support.services.corrections.correcting import confirm, correct
 from tests.support.services.meeting_world import LEAD, called, look
+from tests.support.services.participation.routes import Business
 from tests.support.services.secrecy.months import accepted
-from tests.support.services.world import PEOPLE, SEATS, SECRETARY, refused
+from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, refused
 from tests.support.services.write_up_world import audit, get_result
 
 RATIFIED, WAITING = ("carried", "signature"), ("carried", "ratification", "signature")
@@ -85,6 +88,25 @@ async def test_one_that_needs_its_own_step_is_refused(world, cause):
         await declare(world, items[0])
     else:
         await world.do(keep_confidential, KeepConfidential, LEAD, item=items[0], reason="Legal")
+    await begin(world, meeting)
+    refused(await tick(world, meeting, items), "step-changed")
+    await tick(world, meeting, items[1:])
+    assert await list_results(world, decisions) == [WAITING, RATIFIED, RATIFIED]
+
+
+async def test_one_from_which_the_chair_was_ruled_out_needs_its_own_step(world):
+    closes = (world.now + timedelta(days=3)).replace(hour=17, minute=0)
+    await naming.answer(world, await naming.name(world, by="lead", scope="named"))
+    hers = await world.opened(text="Rent her surgery", date=f"{closes:%F}")
+    business = Business(world, hers, is_vote=True)
+    declared = await business.declare(LEAD)
+    assert await business.rule(declared, declared.asked, Ruling.SEND_ALTERNATE)
+    await world.votes(hers, (COLLEAGUE, *SEATS[1:]))
+    decisions = [hers, *await carry(world, "Mend the roof", "Hire a nurse")]
+    await world.close(hers, closes)
+    meeting = await get_first_meeting(world)
+    found = {item.decision: item.id for item in await past.list_agenda(world, meeting, "ratification")}
+    items = tuple(found[decision] for decision in decisions)
     await begin(world, meeting)
     refused(await tick(world, meeting, items), "step-changed")
     await tick(world, meeting, items[1:])

@@ -1,5 +1,6 @@
 """Making room for a deputy under a ruling is not an arrival or a departure, and the deputy gets her own receipt."""
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -123,18 +124,16 @@ async def test_a_member_who_only_made_room_was_present_throughout(world, steps, 
 @pytest.mark.parametrize(
     ("steps", "expected"),
     [
-        ("declarations Beds Vans Rent? left Rent", "; left at "),
-        ("declarations Vans Rent? left Rent Beds? present Beds", "; except item "),
+        # He was there for item 7, which was taken first.
+        ("declarations Beds Vans Rent? left Rent", r"; left at [^;]+; missed items 5 and 6"),
+        ("declarations Vans Rent? left Rent Beds? present Beds", r"; except item \d"),
     ],
 )
 async def test_a_real_departure_still_shows(world, steps, expected):
     item, items = await prepare(world)
     await enter(world, item, items, steps)
     details = get_details(await close(world, item.meeting))
-    assert details.startswith(expected)
-    details = details.removesuffix("; missed items 5 and 6")  # He was there for item 7, which was taken first.
-    assert details.count(";") == 1
-    assert " and " not in details
+    assert re.fullmatch(expected, details), details
 
 
 @pytest.mark.parametrize("is_standing", [True, False])

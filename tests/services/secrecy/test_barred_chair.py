@@ -5,6 +5,7 @@ import pytest
 from bot.documents.model.kept import packed, said_in
 from bot.rules.facts.record import Choice
 from bot.services.agenda.adding_items import AddItem, add_item
+from bot.services.agenda.papers import UploadPaper, upload_paper
 from bot.services.bodies.appointments import EndAppointment
 from bot.services.bodies.erasure import Erase, ErasePaper, erase, list_erasable, preview_erasure
 from bot.services.bodies.handovers import change_places
@@ -16,11 +17,15 @@ from bot.services.decisions.chairs_action import ActionHeld
 from bot.services.decisions.editing import ChangeVote, change_vote
 from bot.services.decisions.proposals import Propose, propose
 from bot.services.documents.downloads import IssueFile, issue_file
+from bot.services.documents.minutes import read_contents
 from bot.services.interests.declarations import DeclareInterest, declare_interest
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.text import words
 from bot.views.bodies.erasure import describe_remains
+from bot.views.minutes.own_minutes import render_upload_form
 from bot.views.papers.downloads import drawn
 from tests.services.proof.helpers.erasing import everything
+from tests.support.services.agenda.uploads import list_titles
 from tests.support.services.alternates import naming
 from tests.support.services.meeting_world import LEAD, called
 from tests.support.services.secrecy.barred_chair import (
@@ -36,7 +41,7 @@ from tests.support.services.secrecy.months import do
 from tests.support.services.secrecy.outsiders import ENGLISH, Outsiders, as_text
 from tests.support.services.secrecy.played_twice import ZEBRA, check_alike, play_twice
 from tests.support.services.votes.urgent import URGENT
-from tests.support.services.world import CHANNEL, COLLEAGUE, PEOPLE, SECRETARY, Query
+from tests.support.services.world import CHANNEL, COLLEAGUE, PEOPLE, SECRETARY, Query, refused
 
 GONE = "[Erased]"
 GUESSES = ("Zebra", "Zebra settlement", "Zébra", "Zebra letter", SHARED, f"Zebra of {SHARED}")
@@ -119,6 +124,21 @@ async def meeting(world):
 async def read_minutes(world, meeting, person, *, part_two):
     query = {"document": Document.MINUTES, "about": meeting, "part_two": part_two}
     return said_in(drawn(await world.ask(document, DocumentQuery, person, **query), ENGLISH))
+
+
+async def test_she_can_neither_add_nor_list_the_complaints_papers(world):
+    meeting, item = await call_meeting(world, ZEBRA)
+    paper = {"item": item, "title": "My side", "ending": "pdf", "data": b"PDF"}
+    assert "Zebra" not in as_text(refused(await world.do(upload_paper, UploadPaper, LEAD, **paper), "not-your-papers"))
+    assert [await list_titles(world, reader, meeting) for reader in (LEAD, GP)] == [[], ["Zebra letter"]]
+
+
+async def test_her_word_copy_and_her_form_for_uploading_it_have_nothing_of_the_complaint(world, meeting):
+    query = {"document": Document.MINUTES, "about": meeting, "part_two": True, "is_for_editing": True}
+    copy = said_in(drawn(await world.ask(document, DocumentQuery, LEAD, **query), ENGLISH))
+    contents = await world.ask(read_contents, MeetingQuery, LEAD, meeting=meeting, reader=LEAD)
+    form = str(render_upload_form(*contents, ENGLISH))
+    assert (f"{SHARED} is ready." in copy, "Zebra" in copy + form, "222" in copy) == (True, False, False)
 
 
 async def count_in_tables(world, text):
