@@ -44,7 +44,6 @@ def pytest_collection():
         return (yield)
     finally:
         gc.freeze()
-        gc.set_threshold(20_000, 20, 50)
         gc.enable()
 
 
@@ -54,3 +53,4 @@ def reset_process_settings():
     structlog.reset_defaults()
     structlog.configure(processors=list(LOG_PROCESSORS))
     sys.setswitchinterval(SWITCH_INTERVAL)
+    gc.set_threshold(100_000, 20, 50)
