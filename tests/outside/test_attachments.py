@@ -87,6 +87,11 @@ async def test_her_minutes_are_attached_alone(room):
     (email,) = (email for email in await room.deliver() if "draft minutes" in email["Subject"])
     assert [part.get_content() for part in email.iter_attachments()] == [own_minutes.WORD.data]
 
+    await own_minutes.upload(room.world, held, own_minutes.PDF)
+    (email,) = await room.deliver()
+    assert "Draft 2 replaces the earlier minutes" in email["Subject"]
+    assert [part.get_content() for part in email.iter_attachments()] == [own_minutes.PDF.data]
+
 
 async def test_quorates_minutes_are_attached_in_each_language_of_the_email(tmp_path):
     async with open_post_room(tmp_path) as room:

@@ -8,13 +8,13 @@ from dataclasses import dataclass
 from bot.rules.facts.findings import Refusal
 from bot.services.briefs.documents import Document, DocumentBrief, DocumentQuery, build_paper_query, document
 from bot.services.documents.downloads import needs_note
-from bot.services.shared_writes.files import FILE, ORIGINAL
+from bot.services.shared_writes.files import ORIGINAL
 from storage.facts import Act, OutboxMessage
 from storage.transaction import Transaction
 
 MAX_ATTACHED_BYTES = 7_000_000
 """Once it is encoded, this stays under the 10 MB that many mail servers allow."""
-_WITH_MINUTES = frozenset({"minutes-draft", "minutes-approved"})
+_WITH_MINUTES = frozenset({"minutes-draft", "minutes-redrafted", "minutes-approved", "minutes-released"})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -45,9 +45,8 @@ def list_attachments(tx: Transaction, query: AttachmentsQuery) -> list[Attachmen
         return []
     if kind == "agenda":
         return _list_papers(tx, query.act, str(data["meeting"]))
-    if kind in _WITH_MINUTES or (kind == FILE and data["document"] == Document.MINUTES):
-        meeting = str(data["about" if kind == FILE else "meeting"])
-        return _list_files(tx, DocumentQuery(act=query.act, document=Document.MINUTES, about=meeting))
+    if kind in _WITH_MINUTES:
+        return _list_files(tx, DocumentQuery(act=query.act, document=Document.MINUTES, about=str(data["meeting"])))
     return []
 
 

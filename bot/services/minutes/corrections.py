@@ -15,7 +15,7 @@ from bot.services.checks.fields import FieldErrors, check_words, clean_text
 from bot.services.checks.permissions import not_met
 from bot.services.checks.visibility import Shown, can_see
 from bot.services.meetings.rescheduling import amend_venue, check_minuted_venue
-from bot.services.minutes.minutes import approved_already, name_draft, refresh_approval_requests
+from bot.services.minutes.minutes import approved_already, list_recipients, name_draft, refresh_approval_requests
 from bot.services.minutes.stored import StoreCopies, find_stored, list_in_doubt
 from bot.services.participants.acting_chair import list_acting_chairs
 from bot.services.participants.confidentiality import is_item_hidden
@@ -26,7 +26,7 @@ from bot.services.shared_writes.files import ORIGINAL, Tongue, Wanted, send_file
 from bot.services.shared_writes.meeting_messages import retell_at, tell_at
 from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
 from bot.services.shared_writes.sittings import NO_TIMES, EnteredTimes, amend_times, check_times
-from storage.facts import Act, Correction, ItemKind, MinutesState, SittingState
+from storage.facts import Act, Correction, ItemKind, MinutesState, PersonKind, SittingState
 from storage.facts.issued import Issued
 from storage.facts.record_corrections import CorrectionState, InterestChange, RecordCorrection
 from storage.message_keys import make_key
@@ -379,8 +379,9 @@ def send_redraft(
 ) -> None:
     """Send the corrected draft after a correction is accepted. `items` lists the items whose notes changed.
 
-    People who have the minutes as a file get a new file. Other members get a message, except the requester, who is
-    notified separately. If the secretary's own file has not changed, it is not sent again, and all get the message.
+    People who have the minutes as a file in Slack get a new file. Others who were sent a draft get a message, except
+    the requester, who is notified separately. If the secretary's own file has not changed, it is not sent again,
+    and all get the message.
 
     `upload` is the ID of the file that replaces the draft, "" if Quorate's own text does, or None if neither does.
     """
@@ -394,15 +395,16 @@ def send_redraft(
     told |= {"file": "same"} if is_same_file else {}
     original = (ORIGINAL,) if uploaded else ()
     note = () if upload and not list_in_doubt(tx, house.meeting.id) else ("pdf",)
+    by_email = {person.id for person in tx.people(files).values() if person.kind is PersonKind.OUTSIDE}
     for person, issued in files.items():
-        if is_same_file:
+        if is_same_file or person in by_email:
             tell_at(tx, REDRAFTED, house, person, answer, **told)
             continue
         forms = (*original, *(dict.fromkeys(file.form for file in issued if file.form != ORIGINAL) or note))
         tongue = _choose_languages(tx, person, {file.language for file in issued})
         wanted = Wanted(document="minutes", about=house.meeting.id, forms=forms, tongue=tongue, changed=changed)
         send_file(tx, house.body.id, person, wanted, once=answer)
-    for person in members(house):
+    for person in list_recipients(tx, house):
         sent = tx.message(make_key("minutes-draft", name_draft(house), person)) is not None
         if sent and person not in files and person != asked.person:
             tell_at(tx, REDRAFTED, house, person, answer, **told)

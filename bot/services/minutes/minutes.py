@@ -167,7 +167,7 @@ def send_minutes(
         refresh_approval_requests(tx, meeting.meeting)
     people = members(meeting)
 
-    for person in _list_recipients(tx, meeting):
+    for person in list_recipients(tx, meeting):
         tell_at(tx, "minutes-draft", meeting, person, name_draft(meeting))
     if not told_alone(people):
         announce_at(tx, "minutes-draft", meeting, name_draft(meeting))
@@ -329,7 +329,7 @@ def record_approval(
         tx.log(meeting.body.id, "slack:minutes:approved", data)
         if store_copies is not None:
             store_copies(tx, meeting.meeting.id)
-        for person in _list_recipients(tx, meeting):
+        for person in list_recipients(tx, meeting):
             retell_at(tx, "minutes-draft", meeting, person, name_draft(meeting))
     for decision in list_business_ids(tx, meeting.meeting.id):  # Their messages can no longer offer to object.
         tx.changed(decision=decision)
@@ -374,7 +374,7 @@ def _is_dated_by(tx: Transaction, sitting: Sitting, approving: Meeting) -> bool:
     return later is not None and later.began_at is not None and fixed_at is not None and later.began_at <= fixed_at
 
 
-def _list_recipients(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
+def list_recipients(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
     """Return who is sent the draft: members, standing attendees, and any deputy who was at the meeting."""
     deputies, attendees = map_meeting_deputies(tx, meeting), list_direct_attendees(tx, meeting)
     return tuple(dict.fromkeys((*list_members_and_deputies(tx, meeting), *deputies, *attendees)))

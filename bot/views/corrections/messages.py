@@ -79,7 +79,7 @@ def render_personal(brief: MeetingBrief, _data: Data, words: Words) -> Message:
 def render_redraft(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     """Announce a new draft of the minutes, with any corrections to the record that led to it."""
     top = redrafted(brief, data, words)
-    if top is None or not text_of(data, "corrections"):
+    if top is None or not brief.corrections or not text_of(data, "corrections"):
         return top
     details = [line for row in get_correcting(brief).named for line in announce_change(brief, row.change, words)]
     return Message(top.text, [*top.blocks[:-1], section(*details), top.blocks[-1]])

@@ -20,7 +20,7 @@ from bot.views.meetings.items import listed_title
 from bot.views.meetings.notice import heading, render_message, which
 from bot.views.meetings.quorum import partners_away
 from bot.views.minutes.own_minutes import list_download_buttons, own_file_button
-from bot.views.papers.layout import OTHER, answer_to, became, redraft, tongue_of
+from bot.views.papers.layout import OTHER, answer_to, became, list_redrafts, redraft, tongue_of
 from storage.facts import Correction
 
 NOTE, MAX_ITEMS, TITLE = 1500, 90, 100
@@ -179,6 +179,8 @@ def describe_deputy_correction(kind: str, language: str) -> str:
 def redrafted(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     """Tell those who were sent an earlier draft of the minutes that there is a new one, and what changed."""
     change = redraft(brief, data, words)
+    if not brief.corrections and list_redrafts(brief):  # This reader may not see what was corrected.
+        change = len(list_redrafts(brief)) + 1, ""
     if change is None or brief.sitting.minutes != "draft":
         return None
     number, changed = change

@@ -8,7 +8,7 @@ from bot.services.documents.downloads import OwnMinutes
 from bot.text import words
 from bot.views.minutes.own_minutes import render_upload_form
 from bot.views.papers.downloads import drawn
-from tests.services.minutes.helpers.own_minutes import WORD, ask, read_contents, upload
+from tests.services.minutes.helpers.own_minutes import PDF, WORD, ask, read_contents, upload
 from tests.services.minutes.stored_world import (
     DISPUTE_NOTE,
     NURSE,
@@ -22,9 +22,10 @@ from tests.services.minutes.stored_world import (
 )
 from tests.support.services import past_meeting_world as past
 from tests.support.services.agenda.uploads import list_titles
+from tests.support.services.inbox import Inbox
 from tests.support.services.minutes.action_log import change as change_action
 from tests.support.services.secrecy.months import accepted
-from tests.support.services.world import GUEST, SECRETARY, refused
+from tests.support.services.world import ATTENDING, GUEST, SECRETARY, refused
 from tests.support.services.write_up_world import SPENDING, enter_motion, finish_meeting
 
 
@@ -80,6 +81,15 @@ async def test_her_file_is_among_the_papers_of_the_meeting_that_approves_it(worl
     following = (await world.look(lambda tx: tx.meetings(world.body)))[-1].id
     assert await list_titles(world, NURSE, following) == [WORD.title]
     assert await list_titles(world, GUEST, following) == []
+
+
+async def test_a_standing_attendee_who_was_sent_a_draft_hears_that_it_is_replaced(world):
+    held, inbox = await hold_meeting(world), Inbox(world, "minutes-draft", "minutes-redrafted")
+    accepted(await upload(world, held))
+    await inbox.deliver()
+    accepted(await upload(world, held, PDF))
+    _, news = await inbox.texts(ATTENDING["finance"])
+    assert ("Draft 2 replaces" in news, "Tidied" in news) == (True, False)  # It may be about Part II.
 
 
 async def test_the_upload_form_counts_the_actions_of_part_two_without_giving_them(world):
