@@ -69,7 +69,7 @@ from bot.views.meetings.closing import read_changed_times, read_changed_venue
 from bot.views.meetings.notice import heading
 from bot.views.minutes import corrections, minutes, own_minutes
 from bot.views.minutes.minutes import copying_lines
-from bot.views.papers.downloads import drawn
+from bot.views.papers.downloads import drawn, has_name_of_part_two
 from bot.views.votes import answers
 from storage.facts import SittingState
 
@@ -297,8 +297,11 @@ async def _read_file(
     words, file = await context.words(interaction), get_uploaded_file(interaction)
     if file is None:
         return None
-    if str(file.get("name", "")).strip().rpartition(".")[2].lower() not in endings:
+    name = str(file.get("name", "")).strip()
+    if name.rpartition(".")[2].lower() not in endings:
         return words.say(f"finding-{wrong_type}")
+    if has_name_of_part_two(name):
+        return words.say("minutes-file-has-part-two")
     return await read_paper(context, file, words)
 
 

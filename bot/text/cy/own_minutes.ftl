@@ -29,6 +29,7 @@ console-minutes-outside-only = Dim ond os na allwch eu lanlwytho. Ni fydd gan Qu
 button-quorate-draft = Defnyddio drafft Quorate
 quorate-draft-sure = Bydd yr aelodau’n cael cofnodion Quorate ei hun fel y drafft nesaf, yn lle’r ffeil.
 minutes-file-dropped = Mae drafft Quorate yn disodli’r ffeil.
+minutes-file-has-part-two = Mae enw’r ffeil fel enw copi Quorate sy’n cynnwys Rhan II. Os ydych wedi dileu Rhan II, ailenwch hi a rhowch gynnig arall arni.
 finding-minutes-file-type = Dewiswch ffeil Word (.docx) neu PDF. Cadwch fathau eraill fel PDF yn gyntaf.
 finding-minutes-file-unconfirmed = Gwiriwch y rhestr eto, a thiciwch y blwch. Mae’r hyn y mae’n rhaid i’r ffeil ei hepgor wedi newid.
 finding-no-minutes-file = Nid oes ffeil wedi’i lanlwytho ar gyfer y cofnodion hyn

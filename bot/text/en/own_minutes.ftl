@@ -29,6 +29,7 @@ console-minutes-outside-only = Only if you can’t upload them. Quorate then kee
 button-quorate-draft = Use Quorate’s draft
 quorate-draft-sure = Members get Quorate’s own minutes as the next draft, in place of the file.
 minutes-file-dropped = Quorate’s draft replaces the file.
+minutes-file-has-part-two = This is named like Quorate’s copy with Part II. If you have removed Part II, rename it and try again.
 finding-minutes-file-type = Choose a Word (.docx) or PDF file. Save other types as PDF first.
 finding-minutes-file-unconfirmed = Check the list again, and tick the box. What the file must leave out has changed.
 finding-no-minutes-file = These minutes have no uploaded file

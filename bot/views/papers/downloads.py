@@ -15,12 +15,14 @@ from bot.services.briefs.documents import OF_REGISTERS, WITH_PART_ONE, Document,
 from bot.services.briefs.editions import NoticeBrief
 from bot.services.briefs.meeting import MeetingBrief
 from bot.services.documents.downloads import Offer
+from bot.services.documents.minutes import LANGUAGES
 from bot.services.registers.evidence import EvidenceBrief
 from bot.services.registers.financial_log import FinancialLog
 from bot.services.registers.registers import Registers
 from bot.services.registers.scope import Asked
 from bot.services.shared_writes.files import Tongue
 from bot.text import Words, own
+from bot.text import words as get_words
 from bot.text.marks import escape
 from bot.views.components import form
 from bot.views.components.blocks import (
@@ -172,6 +174,12 @@ def file_name(brief: DocumentBrief, words: Words, ending: str, *, is_original: b
         label = f"{words.say('download-name-confidential')}-{label}"  # Scripts look for `*-evidence.zip`.
     plain = unicodedata.normalize("NFKD", f"{brief.body.key}-{brief.day}-{label}").encode("ascii", "ignore").decode()
     return f"{re.sub(r'[^a-z0-9]+', '-', plain.lower()).strip('-')}.{ending}"
+
+
+def has_name_of_part_two(name: str) -> bool:
+    """Return whether a file still has the name that `file_name` gives to one with Part II."""
+    marks = (for_export(get_words(language)).say("download-name-both-parts") for language in LANGUAGES)
+    return any(mark in name.lower() for mark in marks)
 
 
 def value_of(offer: Offer) -> str:

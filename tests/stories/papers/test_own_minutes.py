@@ -24,6 +24,8 @@ async def test_a_bad_file_is_explained_and_a_good_one_reaches_members_with_a_but
         ("minutes.docx", make_pdf("Renamed"), "not the type that its name says"),
         ("minutes.docx", WORD[: len(WORD) // 2], "can’t read this file"),
         ("minutes.docx", WORD.ljust(MAX_BYTES + 1), "up to 10 MB"),
+        ("cluster-2026-12-03-minutes-parts-1-and-2-confidential (1).docx", WORD, "copy with Part II"),
+        ("cluster-2026-12-03-cofnodion-rhannau-1-a-2-cyfrinachol.docx", WORD, "copy with Part II"),
     ):
         assert error in (await submit(workspace, name, data)).errors["file"]
     assert not any("Check the draft minutes" in message["text"] for message in list_dms(slack, MEMBER))
