@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from bot.rules.facts.findings import Refusal
+from bot.services.agenda.declarations import undeclared
 from bot.services.agenda.items import is_held_ratification
 from bot.services.checks.fields import FieldErrors, reject_field
 from bot.services.console.steps import Stage, find_step
@@ -48,7 +49,8 @@ class SeveralRatified:
 def list_ratifiable(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
     """Return the IDs of the ratifications that can be taken together, if there are at least two.
 
-    One that is confidential or disputed, or has an interest or a proxy vote, needs its own step.
+    One that is confidential or disputed, or has an interest or a proxy vote, needs its own step. None can be taken
+    before declarations that the terms require.
     """
     agenda = {item.id: item for item in tx.items(meeting.meeting.id)}
     waiting = [
@@ -57,7 +59,7 @@ def list_ratifiable(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
     voted = list_voted_items(tx, meeting.meeting) if waiting[1:] else set[str]()
     plain = (item for item in waiting if waiting[1:] and voted.isdisjoint(list_with_headings(agenda, item.id)))
     ratifiable = tuple(item.id for item in plain if _is_uncontested(tx, item))
-    return ratifiable if ratifiable[1:] else ()
+    return ratifiable if ratifiable[1:] and not undeclared(tx, meeting) else ()
 
 
 def _is_uncontested(tx: Transaction, item: AgendaItem) -> bool:

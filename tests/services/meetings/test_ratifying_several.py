@@ -6,10 +6,11 @@ import pytest
 
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
-from bot.services.console.ratifying_several import RatifySeveral, ratify_several
+from bot.services.console.ratifying_several import RatifySeveral, list_ratifiable, ratify_several
 from bot.services.console.screen import read_console
 from bot.services.meetings.running import CloseMeeting, NobodyDeclares, close_meeting, nobody_declares
 from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.participants.meeting_roles import load_meeting
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.agenda.helpers.agenda_check import DECISIONS_GO, show
 from tests.services.agenda.helpers.next_agenda import get_first_meeting
@@ -69,6 +70,18 @@ async def test_only_the_ticked_decisions_are_ratified(world, tmp_path):
     assert await list_results(world, decisions) == [RATIFIED, WAITING, RATIFIED]
     refused(await tick(world, meeting, items), "step-changed")
     assert await audit(world, tmp_path) == ""
+
+
+async def test_it_is_offered_only_once_the_declarations_are_recorded(world):
+    meeting, _, items = await await_three(world)
+    await convene(world, meeting, 12)
+
+    def list_offered(tx):
+        return set(list_ratifiable(tx, load_meeting(tx, meeting, lock=False)))
+
+    assert await world.look(list_offered) == set()
+    await world.do(nobody_declares, NobodyDeclares, LEAD, meeting=meeting)
+    assert await world.look(list_offered) == set(items)
 
 
 async def test_one_that_was_ticked_by_mistake_is_corrected(world):
@@ -143,6 +156,7 @@ async def test_a_past_meeting_takes_them_only_if_she_says_so(world, answer, take
     meeting = accepted(await past.enter(world, notice_date="2026-11-25", matters="")).meeting
     await (await show(world, meeting, *AGENDA)).answer(answer)
     await past.start(world, meeting)
+    await world.do(nobody_declares, NobodyDeclares, SECRETARY, meeting=meeting)
     assert len((await world.ask(read_console, MeetingQuery, SECRETARY, meeting=meeting)).ratifiable) == taken
     accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True))
     following = (await world.look(lambda tx: tx.meetings(world.body)))[-1].id
