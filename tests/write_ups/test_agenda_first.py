@@ -13,7 +13,7 @@ from tests.write_ups.models import close, open_write_up, read_record, read_state
 
 pytestmark = pytest.mark.e2e
 AGENDA = ("Budget", "Roads", "Parks", "Lighting")
-OUT_OF_ORDER = "order in which they were taken"
+OUT_OF_ORDER = "order of the agenda was varied"
 
 
 def list_headings(record) -> list[str]:

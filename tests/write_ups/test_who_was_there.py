@@ -69,7 +69,7 @@ async def test_a_latecomer_counts_on_an_earlier_item_only_if_he_was_there(meetin
     await screen.submit()
     assert (await read_results(cluster))["Locum"] == result
     minutes = await finish(cluster, screen, order="agenda" if people == "item 4" else "entered")
-    assert find_times(minutes, DAN) == ("from item 5" if people == "item 4" else "from item 5; missed item 4")
+    assert find_times(minutes, DAN) == ("from item 5" if people == "item 4" else "from item 5; missed at least item 4")
 
 
 async def test_the_list_at_the_start_is_offered_if_no_item_had_it(meeting):

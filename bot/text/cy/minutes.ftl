@@ -67,10 +67,7 @@ minute-vacancies = { $count ->
     }
     .including = Roedd { $count } o swyddi gwag, gan gynnwys { $roles }.
 minute-person = { $name } ({ $details })
-minute-people = { $names } ({ $count ->
-        [2] y ddau
-       *[other] pob un o’r { $count }
-    }: { $details })
+minute-people = { $names } (pob un: { $details })
 minute-as-chair = { CAP($chair) }
 minute-in-chair = yn y gadair
 minute-as-secretary = Ysgrifennydd
@@ -90,7 +87,7 @@ minute-guests = { $count ->
 minute-proxy = { $holder } ar ran { $member }
 minute-for-items = ar gyfer { $items }
 minute-missed-items = ac eithrio { $items }
-    .all = collodd { $items }
+    .some = collodd o leiaf { $items }
 minute-from-item = o { $item }
 minute-from = o { $time }
     .untimed = cyrhaeddodd yn hwyr
@@ -260,7 +257,7 @@ minute-result-referred = CYFEIRIWYD at y cyfarfod nesaf
 minute-withdrawn = TYNNWYD YN ÔL:
 minute-vote-open = PLEIDLAIS YN DAL AR AGOR:
 minute-no-decision-on = DIM PENDERFYNIAD ynghylch cadarnhau
-minute-order-changed = Cofnodir yr eitemau yn y drefn y cawsant eu trafod, gyda’u rhifau ar yr agenda.
+minute-order-changed = Amrywiwyd trefn yr agenda. Mae’r eitemau’n cadw eu rhifau.
 minute-no-outcome = Ni chofnodwyd canlyniad.
 minute-noted = NODWYD.
 minute-deferred = GOHIRIWYD.
@@ -360,8 +357,8 @@ minute-represented-by-proxy = Cynrychiolwyd { $member } drwy brocsi (deiliad: { 
 minute-presenter = Roedd yr agenda yn enwi { $who } fel cyflwynydd.
 minute-to-approve-amended = cymeradwyo cofnodion cyfarfod { $day }, fel y’u diwygiwyd, yn gofnod cywir.
 minute-correction-unanswered = Heb ei ateb cyn cymeradwyo’r cofnodion.
-draft-changed-withheld = Wedi’i gywiro. Rhestrir y cais yn Rhan II, gyda phob cywiriad arall.
-draft-changed-withheld-under = Wedi’i gywiro o dan { $items }. Rhestrir y cais yn Rhan II, gyda phob cywiriad arall.
+draft-changed-withheld = Wedi’i gywiro. Mae’r manylion yn Rhan II, gyda phob cywiriad arall.
+draft-changed-withheld-under = Wedi’i gywiro o dan { $items }. Mae’r manylion yn Rhan II, gyda phob cywiriad arall.
 minutes-release-publishes = Mae rhyddhau’r cofnodion hefyd yn eu gwneud yn barod ar gyfer y wefan gyhoeddus, heb ddim byd cyfrinachol.
 log-includes-disputed = Yn cynnwys { $amount } sydd mewn anghydfod.
 

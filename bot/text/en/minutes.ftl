@@ -76,10 +76,7 @@ minute-vacancies = { $count ->
     }
     .including = There were { $count } vacancies, including { $roles }.
 minute-person = { $name } ({ $details })
-minute-people = { $names } ({ $count ->
-        [2] both
-       *[other] all { $count }
-    } { $details })
+minute-people = { $names } (each { $details })
 minute-as-chair = { CAP($chair) }
 minute-in-chair = in the chair
 minute-as-secretary = Secretary
@@ -98,7 +95,7 @@ minute-guests = { $count ->
 minute-proxy = { $holder } for { $member }
 minute-for-items = for { $items }
 minute-missed-items = except { $items }
-    .all = missed { $items }
+    .some = missed at least { $items }
 minute-from-item = from { $item }
 minute-from = from { $time }
     .untimed = arrived late
@@ -268,7 +265,7 @@ minute-result-referred = REFERRED to the next meeting
 minute-withdrawn = WITHDRAWN:
 minute-vote-open = VOTE STILL OPEN:
 minute-no-decision-on = NO DECISION on ratifying
-minute-order-changed = Items are minuted in the order in which they were taken, with their numbers on the agenda.
+minute-order-changed = The order of the agenda was varied. Items keep their numbers.
 minute-no-outcome = No outcome was recorded.
 minute-noted = NOTED.
 minute-deferred = DEFERRED.
@@ -380,8 +377,8 @@ minute-represented-by-proxy = { CAP($member) } was represented by proxy, held by
 minute-presenter = The agenda named { $who } as presenter.
 minute-to-approve-amended = to approve the minutes of the meeting on { $day }, as amended, as a true record.
 minute-correction-unanswered = Not answered before the minutes were approved.
-draft-changed-withheld = Corrected. The request is listed in Part II, with all other corrections.
-draft-changed-withheld-under = Corrected under { $items }. The request is listed in Part II, with all other corrections.
+draft-changed-withheld = Corrected. The details are in Part II, with all other corrections.
+draft-changed-withheld-under = Corrected under { $items }. The details are in Part II, with all other corrections.
 minutes-release-publishes = Releasing the minutes also makes them ready for the public site, without anything confidential.
 log-includes-disputed = Includes { $amount } that is disputed.
 

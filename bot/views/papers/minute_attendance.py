@@ -327,10 +327,10 @@ def _rank_attender(stay: Stay, brief: MeetingBrief) -> tuple[bool, bool, float]:
 
 
 def _describe_together(names: Sequence[str], details: Sequence[str], words: Words) -> str:
-    """Give the details once for guests who came and left together."""
+    """Give the details once for guests who came and left together. A name may be a group, so none is counted."""
     if len(names) == 1:
         return _add_details(names[0], details, words)
-    return words.say("minute-people", names=words.listing(names), count=len(names), details="; ".join(details))
+    return words.say("minute-people", names=words.listing(names), details="; ".join(details))
 
 
 def _describe_invitation(who: str, brief: MeetingBrief, words: Words) -> list[str]:
@@ -382,7 +382,8 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
         else:
             details.append(_say_with_time(key, until if is_timed else None, brief, words))
     if not is_clear and (missed := sorted({*missed, *_select_business(moments, brief)} - attended)):
-        details.append(words.say("minute-missed-items.all", items=cite_positions(missed, brief, words)))
+        # The record doesn't show when an item with no entry was taken, so the list may be short.
+        details.append(words.say("minute-missed-items.some", items=cite_positions(missed, brief, words)))
     return details
 
 

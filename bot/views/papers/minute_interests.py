@@ -31,9 +31,9 @@ def list_declarations(part_one: Sequence[tuple[int, ItemBrief]], brief: MeetingB
     """
     parts = [part for number, item in part_one for part in describe_interests(number, item, brief, words)]
     scope = "part-one" if len(part_one) < len(brief.agenda) else "all"
-    if parts:
-        parts.insert(0, Para(runs=runs(words.say("minute-interests-scope", scope=scope), words)))
     lines = [line for number, item in brief.part_two for line in _describe_open_interests(number, item, brief, words)]
+    if parts:
+        parts.insert(0, Para(runs=runs(words.say("minute-interests-scope", scope="all" if lines else scope), words)))
     sentences = []
     is_complete = not _may_have_other_interests(brief)
     declarations = (item.item for _, item in part_one if item.item.kind is ItemKind.DECLARATIONS)

@@ -125,7 +125,7 @@ async def test_a_member_who_only_made_room_was_present_throughout(world, steps, 
     ("steps", "expected"),
     [
         # He was there for item 7, which was taken first.
-        ("declarations Beds Vans Rent? left Rent", r"; left at [^;]+; missed items 5 and 6"),
+        ("declarations Beds Vans Rent? left Rent", r"; left at [^;]+; missed at least items 5 and 6"),
         ("declarations Vans Rent? left Rent Beds? present Beds", r"; except item \d"),
     ],
 )

@@ -37,7 +37,7 @@ from tests.support.services.world import SECRETARY
 from tests.support.views.papers.reading import lines
 
 TITLES = ("Budget", "Roads", "Parks")
-EXPLANATION = "Items are minuted in the order in which they were taken"
+EXPLANATION = "The order of the agenda was varied"
 
 
 class Meeting:
@@ -125,7 +125,7 @@ async def test_someone_who_voted_on_an_item_did_not_leave_before_it(world):
     await meeting.go_to("Budget")
     await meeting.leave("gp")
     await meeting.finish("Budget")
-    assert "after item 5; missed item 3)" in find_line(await meeting.close(), "Present:")
+    assert "after item 5; missed at least item 3)" in find_line(await meeting.close(), "Present:")
 
 
 async def test_someone_who_leaves_while_a_vote_is_open_left_during_that_item(world):
@@ -191,7 +191,7 @@ async def test_someone_who_left_before_an_earlier_item_was_taken_is_said_to_have
     await meeting.carry("Parks")
     await meeting.leave("medicines")
     await meeting.carry("Roads")
-    assert "after item 5; missed item 4)" in find_line(await meeting.close(), "Present:")
+    assert "after item 5; missed at least item 4)" in find_line(await meeting.close(), "Present:")
 
 
 async def test_declarations_that_are_asked_for_at_a_later_item_keep_their_place(world):

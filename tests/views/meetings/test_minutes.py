@@ -197,7 +197,7 @@ def test_a_notification_does_not_call_a_correction_to_part_one_confidential():
     for kind in ("minutes-correction", "minutes-corrected", "minutes-redrafted"):
         said = " ".join(read(AT_MEETINGS[kind](brief, told, SAY).blocks))
         assert "confidential matter" not in said
-    assert "Corrected under Winter pressures. The request is listed in Part II" in said
+    assert "Corrected under Winter pressures. The details are in Part II" in said
 
 
 @pytest.mark.parametrize(

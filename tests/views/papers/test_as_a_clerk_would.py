@@ -116,8 +116,8 @@ def test_an_action_with_no_single_owner_has_no_empty_cell(language, cell):
 @pytest.mark.parametrize(
     ("language", "group"),
     [
-        (EN, "Zoe (observer), Ann and Max (all 3 left after item 1); Bea"),
-        (CY, "Zoe (observer), Ann a Max (pob un o’r 3: gadawodd ar ôl eitem 1); Bea"),
+        (EN, "Zoe (observer), Ann and Max (each left after item 1); Bea"),
+        (CY, "Zoe (observer), Ann a Max (pob un: gadawodd ar ôl eitem 1); Bea"),
     ],
 )
 def test_guests_who_left_together_are_given_once_in_the_order_typed(language, group):

@@ -71,6 +71,11 @@ def test_part_one_names_only_who_declared_an_interest_in_open_session(is_open, i
     assert ("had an interest" in part_one) is is_open
     assert not [secret for secret in ("bidder", "Tender", "financial interest") if secret in part_one]
 
+    public = replace(tender, id="I3", title="Rotas", confidential=None)
+    items += (ItemBrief(item=public, put=(), declared=(replace(interest, id="C2", item="I3"),)),)
+    text = "\n".join(lines(minutes(replace(brief, items=items, actions=(), minuted=minuted), EN)))
+    assert ("The following interests in Part I items" in text) is not is_open
+
 
 @pytest.mark.parametrize(
     ("task", "owner"),
