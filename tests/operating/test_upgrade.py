@@ -182,6 +182,7 @@ def read_page(page, heading):
 async def test_the_guide_installs_backs_up_and_restores_on_both_databases(machine, slack, postgres):
     """One installation serves both, because it is slow. Root runs the lines, and another user runs the units."""
     machine.user = await asyncio.to_thread(find_service_user)
+    del machine.environment["PIP_COMPILE"]  # That user can't cache bytecode, and would compile Quorate at each start.
     copy_source(machine.source)
     (machine.root / "etc/quorate.env").unlink()
     (install,), (check,) = read_page(GUIDE, "Install"), read_page(GUIDE, "Check")
