@@ -19,6 +19,7 @@ pytest_plugins = [
     "tests.support.clock",
     "tests.support.quick_codes",
     "tests.support.threads",
+    "tests.support.time_slices",
     "tests.support.open_databases",
     "tests.support.log_guard",
     "tests.ways_back.witness",

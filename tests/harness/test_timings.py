@@ -4,10 +4,12 @@ import os
 import re
 import subprocess
 import sys
+from pathlib import Path
 
 import pytest
 
 from tests.harness.small_suites import ROOT, read_make_command, write_suite
+from tests.support.time_slices import SHORT_NANOSECONDS
 from tests.support.waiting import MAX_TURNS, LoopLimit
 
 BUSY = """
@@ -99,3 +101,11 @@ def test_a_loop_fails_after_its_last_turn():
         limit.count_turn()
     with pytest.raises(AssertionError, match="did not end"):
         limit.count_turn()
+
+
+def test_linux_gives_a_test_the_time_slice_that_was_asked_for():
+    state = Path("/proc/thread-self/sched")
+    given = re.search(r"se\.slice +: +(\d+)", state.read_text()) if state.exists() else None
+    if given is None or tuple(map(int, re.findall(r"\d+", os.uname().release)[:2])) < (6, 12):
+        pytest.skip("Only Linux 6.12 and later let a thread choose its slice.")
+    assert int(given[1]) == SHORT_NANOSECONDS
