@@ -72,6 +72,14 @@ async def test_a_latecomer_counts_on_an_earlier_item_only_if_he_was_there(meetin
     assert find_times(minutes, DAN) == ("from item 5" if people == "item 4" else "from item 5; missed at least item 4")
 
 
+async def test_a_deferral_is_still_chosen_after_the_question(meeting):
+    _, screen = meeting
+    await skip_item_3(screen)
+    assert QUESTION in await screen.tap_row("Locum", "Defer")
+    await screen.submit(people="item 4")
+    assert screen.field("next")["element"]["initial_option"]["value"] == "deferred"
+
+
 async def test_the_list_at_the_start_is_offered_if_no_item_had_it(meeting):
     cluster, screen = meeting
     await set_present(screen, *EIGHT, "dental")

@@ -72,6 +72,7 @@ from bot.views.components import pages
 from bot.views.components.blocks import Block, section
 from bot.views.components.form import read_boxes
 from bot.views.console.forms import render_agenda
+from bot.views.console.motions import DEFER
 from bot.views.console.parts import Entered, Mode, Position
 from bot.views.console.screen import read_position, read_step, render_console
 from bot.views.console.write_up import read_answers, render_write_up, resolve_position
@@ -144,12 +145,11 @@ async def render_current(
     meeting: str = "",
     entered: Entered | None = None,
     position: Position | None = None,
-    preset: Mapping[str, str] | None = None,
 ) -> Block:
     """Render the meeting's current step, below the reason if `result` is a refusal, and otherwise below `done`.
 
     What the reader had entered is kept only if the step is still the one that they entered it for. `position`
-    moves them within a write-up, and `preset` answers fields of the step there.
+    moves them within a write-up.
     """
     query = MeetingQuery(
         act=interaction.act,
@@ -171,11 +171,13 @@ async def render_current(
     entered = replace(entered, nonce=entered.nonce or request, request=request, boxes=read_boxes(interaction.view))
     position = resolve_position(console, position or find_position(interaction))
     stage = console.step.stage if console.step.item == position.item else None
-    if position.how and stage is Stage.MOTION:
-        preset = preset or {"how": position.how}
+    if position.how == DEFER:
+        entered = replace(entered, values={**entered.values, "next": DEFER})
+    elif position.how and stage is Stage.MOTION:
+        entered = replace(entered, values={"how": position.how})
     if stage not in (Stage.DECLARATIONS, Stage.RULING, Stage.CHAIR, Stage.LIST):
         position = replace(position, how="")
-    entered = replace(entered, position=position, values=preset or entered.values)
+    entered = replace(entered, position=position)
     is_agenda = position.mode is Mode.AGENDA and console.step.stage is not Stage.START
     return (render_write_up if is_agenda else render_console)(console, words, entered, done)
 

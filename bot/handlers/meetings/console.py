@@ -136,16 +136,8 @@ _ABOUT_CURRENT_ITEM = frozenset({"meeting.settle", "meeting.action", "meeting.pr
 """Actions that open a form for the item on the screen, which must still be the current one."""
 
 
-async def _show(
-    context: HandlerContext,
-    interaction: Interaction,
-    position: Position,
-    result: object = None,
-    preset: Mapping[str, str] | None = None,
-) -> None:
-    await context.update_modal(
-        interaction, await render_current(context, interaction, result, position=position, preset=preset)
-    )
+async def _show(context: HandlerContext, interaction: Interaction, position: Position, result: object = None) -> None:
+    await context.update_modal(interaction, await render_current(context, interaction, result, position=position))
 
 
 async def show_agenda(context: HandlerContext, interaction: Interaction) -> Answer:
@@ -165,10 +157,9 @@ async def open_row(context: HandlerContext, interaction: Interaction) -> Answer:
         act=interaction.act_on_page, item=interaction.value, to_decide=interaction.name != "console.open"
     )
     result = await context.run(open_item, command)
-    position = Position(Mode.AGENDA if isinstance(result, Refusal) else Mode.ITEM, interaction.value)
-    await _show(
-        context, interaction, position, result, {"next": DEFER} if interaction.name == "console.put-off" else None
-    )
+    how = DEFER if interaction.name == "console.put-off" else ""
+    position = Position(Mode.AGENDA if isinstance(result, Refusal) else Mode.ITEM, interaction.value, how)
+    await _show(context, interaction, position, result)
     return None
 
 

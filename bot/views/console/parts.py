@@ -35,7 +35,7 @@ class Position:
     item: str = ""
     """The item that is open or, on a long agenda, any item on the page."""
     how: str = ""
-    """How the reader said that the item's motion was decided, while another question comes before it."""
+    """How the reader said that the item was decided or deferred, while another question comes before it."""
 
     def encode(self) -> str:
         if self.how:
