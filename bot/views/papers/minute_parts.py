@@ -178,7 +178,7 @@ def _find_place(number: int, order: Sequence[int], mains: Mapping[int, int]) -> 
 def describe_item_chair(
     item: ItemBrief, brief: MeetingBrief, words: Words, is_shown: Callable[[ItemBrief], bool] | None
 ) -> list[str]:
-    """A Chair whom the meeting elected is named once. `is_shown` is for a document that leaves out some items."""
+    """Someone who took over for good is named once. `is_shown` is for a document that leaves out some items."""
     chairs = brief.minuted.item_chairs.get(item.item.id) or (find_occupant(item.chair, brief, item.item.settled_at),)
     if not set(chairs) - {"", find_meeting_chair(brief)}:
         return []
@@ -192,20 +192,27 @@ def describe_item_chair(
 
 
 def _list_taken_over(brief: MeetingBrief) -> list[ItemBrief]:
-    """Return the unbroken run of Part I items with which a newly elected Chair finished the meeting."""
-    winners = {(election.person,) for election in brief.elected if election.office == brief.terms.chair}
-    if len(winners) != 1:
+    """Return the unbroken run of Part I items with which a new Chair, or the stand-in for one who left, finished."""
+    taken = (entry for _, entry in sort_as_taken(brief.agenda, brief) if entry.item.kind is not ItemKind.DECLARATIONS)
+    chaired = [(entry, chairs) for entry in taken if (chairs := brief.minuted.item_chairs.get(entry.item.id))]
+    successors = {(election.person,) for election in brief.elected if election.office == brief.terms.chair}
+    if not successors and _has_chair_left(brief):
+        successors = {(chairs[-1],) for _, chairs in chaired[-1:]}
+    if len(successors) != 1:
         return []
     run: list[ItemBrief] = []
-    for _, entry in sort_as_taken(brief.agenda, brief):
-        chairs = brief.minuted.item_chairs.get(entry.item.id)
-        if not chairs or entry.item.kind is ItemKind.DECLARATIONS:
-            continue
-        if chairs not in winners:
+    for entry, chairs in chaired:
+        if chairs not in successors:
             run = []
         elif entry.confidential is None:
             run.append(entry)
     return run
+
+
+def _has_chair_left(brief: MeetingBrief) -> bool:
+    """Return whether the person who is listed as in the chair left, and did not come back."""
+    stays = [stay for stay in brief.attendance.stays if stay.person == find_meeting_chair(brief)]
+    return bool(stays) and all(stay.until is not None for stay in stays) and not stays[-1].handed_over
 
 
 def lay_out_notes(

@@ -111,4 +111,4 @@ async def test_a_deputy_who_takes_the_chairs_place_is_named_for_their_items(worl
     await finish(world, gamma)
     first, said = await read_chairs(world, meeting)
     assert first.startswith(f"@{LEAD} ")
-    assert said == {"Gamma": f"{COLLEAGUE} took the chair for this item."}
+    assert said == {"Gamma": f"{COLLEAGUE} took the chair for the rest of the meeting."}
