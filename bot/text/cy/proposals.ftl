@@ -154,7 +154,7 @@ result-budget-over = { $budget }: { $over } dros y gyllideb wedi hyn.
 money-declined = Mae’r llofnodwr wedi gwrthod llofnodi.
 committed-replaced = Disodlodd hwn { $ref }, a oedd yn awdurdodi mwy.
 committed-known = Wedi’i ymrwymo eisoes: { $amount }.
-committed-unknown = Ni chofnodwyd a oedd unrhyw arian wedi’i ymrwymo eisoes.
+committed-unknown = Nid yw’r swm a ymrwymwyd eisoes wedi’i gofnodi.
 
 ## Dates and times in forms
 

@@ -155,7 +155,7 @@ result-budget-over = { $budget }: { $over } over budget after this.
 money-declined = The signatory declined to sign.
 committed-replaced = This replaced { $ref }, which authorised more.
 committed-known = Already committed: { $amount }.
-committed-unknown = Whether any money was already committed has not been recorded.
+committed-unknown = The amount already committed has not been recorded.
 
 ## Dates and times in forms
 

@@ -172,7 +172,7 @@ async def test_money_that_was_spent_under_a_rescinded_vote_is_reported_to_the_ne
 async def test_an_amount_that_is_given_after_a_meeting_goes_to_the_next_and_leaves_its_draft_alone(world, amount):
     decision = await sign_and_rescind(world)
     meeting = await begin_meeting(world)
-    assert "Whether any money was already committed has not been recorded." in await confirm(world, meeting)
+    assert "The amount already committed has not been recorded." in await confirm(world, meeting)
     accepted(await world.do(send_and_store, SendMinutes, SECRETARY, meeting=meeting))
     sent = await read_log(world, meeting)
     accepted(await answer(world, decision, amount))
