@@ -10,7 +10,7 @@ from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.corrections import AnswerCorrection, Correct, answer_correction, correct
 from bot.services.minutes.minutes import SendMinutes, send_minutes
 from tests.support.services.meeting_world import LEAD, gathered, look, matters
-from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY, STRANGER, refused
+from tests.support.services.world import ATTENDING, COLLEAGUE, PEOPLE, SECRETARY, STRANGER, refused
 
 
 @pytest.fixture
@@ -76,7 +76,7 @@ async def test_whoever_has_the_draft_is_sent_the_next_one_once_and_nobody_else(c
     await have(world, STRANGER)
     await answers(world, meeting, asked, notes={item: "Dr Pugh was there."})
     told, files = await sent_again(world)
-    assert sorted(told) == sorted(set(PEOPLE.values()) - {PEOPLE["gp"], PEOPLE["dental"]})
+    assert sorted(told) == sorted({*PEOPLE.values(), *ATTENDING.values()} - {PEOPLE["gp"], PEOPLE["dental"]})
     assert [(p["to"], p["data"]["forms"], p["data"]["tongue"]) for p in files] == [
         (PEOPLE["dental"], "word pdf", "mine")
     ]

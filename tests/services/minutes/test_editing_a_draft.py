@@ -6,7 +6,7 @@ from bot.services.minutes.stored import find_stored
 from bot.services.participants.meeting_roles import load_meeting
 from tests.services.minutes.stored_world import GP, OPEN_NOTE, approve, hold_meeting, send, text
 from tests.support.services.meeting_world import matters
-from tests.support.services.world import PEOPLE, SECRETARY, refused
+from tests.support.services.world import ATTENDING, PEOPLE, SECRETARY, refused
 
 
 async def test_an_edit_is_listed_sent_to_members_and_approved(world):
@@ -28,7 +28,10 @@ async def test_an_edit_is_listed_sent_to_members_and_approved(world):
     first_draft = await world.look(lambda tx: find_stored(tx, world.body, held.meeting))
     assert (await edit("The hall is free on Fridays.", "The day was wrong.")).changed == 1
     assert await world.look(lambda tx: find_stored(tx, world.body, held.meeting)) != first_draft
-    assert {message["to"] for message in await world.parcels("minutes-redrafted")} == set(PEOPLE.values()) - {SECRETARY}
+    assert {message["to"] for message in await world.parcels("minutes-redrafted")} == {
+        *PEOPLE.values(),
+        *ATTENDING.values(),
+    } - {SECRETARY}
     assert "The day was wrong. Corrected." in await text(world, held, SECRETARY)
     await approve(world, held)
     approved = await text(world, held, SECRETARY)
