@@ -124,7 +124,7 @@ def check_withdrawal(
 ) -> Finding | None:
     """Return why a person may not withdraw a vote or a chair's action, or None.
 
-    On a vote, the other officers act for a Chair who is ruled out. Whoever acts for an absent one can withdraw hers.
+    On a vote, the other officers act for a Chair who is ruled out. If she is away, her stand-in can withdraw it.
     """
     decision, ruled_out = facts.decision, facts.ruled.people
     if is_chairs_action(tx, decision):

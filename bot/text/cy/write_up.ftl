@@ -44,5 +44,5 @@ ratify-several = Pa rai a gadarnhawyd heb gyfrif?
     .hint = Mae unrhyw un sy’n gyfrinachol neu’n destun anghydfod, neu sydd â buddiant neu bleidlais brocsi, yn cael ei gofnodi o dan ei eitem ei hun.
 ratify-several-done = Penderfyniadau a gofnodwyd fel rhai a gadarnhawyd: { $count }.
     .unconfirmed = Gofynnir i ail berson gadarnhau hynny.
-    .stopped = Nid oes modd cofnodi un ohonynt eto, felly ni chofnodwyd y rhai ar ei ôl. Mae ei sgrin ei hun yn dangos beth sydd ei angen.
+    .stopped = Stopiodd Quorate wrth benderfyniad nad oes modd ei gofnodi eto. Mae ei sgrin ei hun yn dangos beth sydd ei angen.
 finding-ratify-none-ticked = Dewiswch o leiaf un penderfyniad

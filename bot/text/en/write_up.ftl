@@ -47,5 +47,5 @@ ratify-several-done = { $count ->
        *[other] { $count } decisions
     } recorded as ratified.
     .unconfirmed = A second person will be asked to confirm that.
-    .stopped = One can’t be recorded yet, so nor were those after it. Its own screen shows what is needed.
+    .stopped = Quorate stopped at a decision that can’t be recorded yet. Its own screen shows what is needed.
 finding-ratify-none-ticked = Choose at least one decision
